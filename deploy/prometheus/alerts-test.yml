@@ -182,7 +182,7 @@ tests:
             exp_annotations:
               summary: "order-service has 3 parked dead letters"
               description: >-
-                The service could not handle these messages. Inspect them with ./warren dead-letters list, fix the
+                The service could not handle these messages. Inspect them with the command dead-letters list, fix the
                 cause, then redrive or discard them.
               runbook: 'docs/operations/runbooks.md#dead-letters'
   - name: WarrenListenerDeadLetters
@@ -202,7 +202,7 @@ tests:
               summary: "The listener erp has 18 dead letters"
               description: >-
                 Its consumer failed to handle these events, or let its queue overflow. When the consumer works again,
-                run ./warren listener redrive erp.
+                run the command listener redrive erp.
               runbook: 'docs/operations/runbooks.md#a-listener-has-dead-letters'
   - name: WarrenEmailsFail
     interval: 1m
@@ -224,8 +224,8 @@ tests:
             exp_annotations:
               summary: "The emails of 3 users have failed in the last hour"
               description: >-
-                They are not retried. Find the cause in the log of notification-service, fix it, and run ./warren emails
-                resend.
+                They are not retried. Find the cause in the log of notification-service, fix it, and run the command
+                emails resend.
               runbook: 'docs/operations/runbooks.md#emails-fail'
       - { eval_time: 25m, alertname: WarrenEmailsFail, exp_alerts: [] }
   - name: WarrenEmailsOverdue
@@ -370,7 +370,7 @@ tests:
           - exp_labels: { severity: 'warning', cause: 'PAYMENT' }
             exp_annotations:
               summary: "415 orders are waiting longer than usual for PAYMENT"
-              description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
+              description: "Run the command orders waiting to see which service they are waiting for and how to fix it."
               runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
   - name: An approver refuses orders, and then stops answering
     interval: 30s
@@ -389,7 +389,7 @@ tests:
           - exp_labels: { severity: 'warning', cause: 'APPROVAL' }
             exp_annotations:
               summary: "12 orders are waiting longer than usual for APPROVAL"
-              description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
+              description: "Run the command orders waiting to see which service they are waiting for and how to fix it."
               runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
       - eval_time: 20m
         alertname: WarrenApprovalsTimeOut
@@ -468,8 +468,8 @@ tests:
             exp_annotations:
               summary: "A queue binding of order-service was missing and has been recreated"
               description: >-
-                Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
-                replay --missed command from the time that the log of the service names.
+                Events published while it was missing are in the journal but did not reach the queue. Run the command
+                replay --missed from the time that the log of the service names.
               runbook: 'docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted'
   - name: WarrenEventsMissing
     interval: 30s
@@ -581,5 +581,5 @@ tests:
               summary: "The heap of order-service is 98% full"
               description: >-
                 The process exits if it runs out of memory, and continues from its stored state after a restart.
-                Increase -Xmx, or lower messaging.prefetch, messaging.outbox.memory or edge.feed.memory.
+                Give it more memory, or lower messaging.prefetch, messaging.outbox.memory or edge.feed.memory.
               runbook: 'docs/operations/runbooks.md#a-service-runs-out-of-memory'

@@ -105,7 +105,7 @@ groups:
         annotations:
           summary: "{{ $labels.application }} has {{ $value }} parked dead letters"
           description: >-
-            The service could not handle these messages. Inspect them with ./warren dead-letters list, fix the cause,
+            The service could not handle these messages. Inspect them with the command dead-letters list, fix the cause,
             then redrive or discard them.
           runbook: docs/operations/runbooks.md#dead-letters
 
@@ -116,7 +116,7 @@ groups:
           summary: "The listener {{ $labels.listener }} has {{ $value }} dead letters"
           description: >-
             Its consumer failed to handle these events, or let its queue overflow. When the consumer works again, run
-            ./warren listener redrive {{ $labels.listener }}.
+            the command listener redrive {{ $labels.listener }}.
           runbook: docs/operations/runbooks.md#a-listener-has-dead-letters
 
       - alert: WarrenMessagesFail
@@ -189,7 +189,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} orders are waiting longer than usual for {{ $labels.cause }}"
-          description: "Run ./warren orders waiting to see which service they are waiting for and how to fix it."
+          description: "Run the command orders waiting to see which service they are waiting for and how to fix it."
           runbook: docs/operations/runbooks.md#an-order-is-stuck
 
       - alert: WarrenPaymentsStuck
@@ -237,7 +237,7 @@ groups:
         annotations:
           summary: "The emails of {{ $value }} users have failed in the last hour"
           description: >-
-            They are not retried. Find the cause in the log of notification-service, fix it, and run ./warren emails
+            They are not retried. Find the cause in the log of notification-service, fix it, and run the command emails
             resend.
           runbook: docs/operations/runbooks.md#emails-fail
 
@@ -260,8 +260,8 @@ groups:
         annotations:
           summary: "A queue binding of {{ $labels.application }} was missing and has been recreated"
           description: >-
-            Events published while it was missing are in the journal but did not reach the queue. Run the ./warren
-            replay --missed command from the time that the log of the service names.
+            Events published while it was missing are in the journal but did not reach the queue. Run the command
+            replay --missed from the time that the log of the service names.
           runbook: docs/operations/runbooks.md#a-queue-or-a-binding-was-deleted
 
       - alert: WarrenEventsMissing
@@ -329,6 +329,6 @@ groups:
         annotations:
           summary: "The heap of {{ $labels.application }} is {{ $value | humanizePercentage }} full"
           description: >-
-            The process exits if it runs out of memory, and continues from its stored state after a restart. Increase
-            -Xmx, or lower messaging.prefetch, messaging.outbox.memory or edge.feed.memory.
+            The process exits if it runs out of memory, and continues from its stored state after a restart. Give it
+            more memory, or lower messaging.prefetch, messaging.outbox.memory or edge.feed.memory.
           runbook: docs/operations/runbooks.md#a-service-runs-out-of-memory

@@ -248,7 +248,8 @@ public final class DeadLettersCommand extends WritingCommand {
             @Option(
                             names = "--force",
                             description = "Also redrive dead letters that are older than the inbox"
-                                    + " retention period. They may be handled twice.")
+                                    + " retention period. They may be handled twice. For an added service without"
+                                    + " --url, the period is assumed to be the default of 30 days.")
                     boolean force) {
         boolean handled = true;
         if (target.all) {

@@ -48,6 +48,10 @@ public record Home(Path project) {
         return ofCompose ? project.resolve("deploy/docker/settings/settings.jsonl") : local().resolve("settings.jsonl");
     }
 
+    /**
+     * Has a file for each password, such as {@code user-service} or {@code database-users}, without a line break. A
+     * restart sets a changed one on the broker or in the local database.
+     */
     public Path secrets() {
         return local().resolve("secrets");
     }
