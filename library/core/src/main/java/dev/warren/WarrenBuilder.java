@@ -319,6 +319,7 @@ public final class WarrenBuilder {
      * Reports for each event queue whether the journal could bring its messages back after a purge. Call it during a
      * restore, while the service is stopped, on a builder that has all its handlers. It needs only the {@link #broker},
      * and blocks while it reads the journal. It removes no message, but up to 2,000 of each queue count as redelivered.
+     * Call it once, because repeated inspections reorder a backlog.
      *
      * @throws IOException if the broker is unavailable
      */

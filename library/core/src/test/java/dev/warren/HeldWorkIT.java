@@ -130,7 +130,7 @@ class HeldWorkIT {
         Warren restored = restore();
         payments.release(2);
         restored.transact(it -> restored.publishAt(began.minus(Duration.ofDays(1)), it, new Overdue("started a saga")));
-        String page = Files.readString(Path.of("../../docs/reference/recovery.md"));
+        String page = Files.readString(Path.of("../../docs/operations/backup.md"));
         var delete = Pattern.compile("(?s)```sql\n(.*?)```").matcher(page);
         assertThat(delete.find()).isTrue();
         assertThat(warehouse.texts(delete.group(1)
@@ -259,7 +259,7 @@ class HeldWorkIT {
         before.close();
         warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
         var hold = Pattern.compile("(?s)Hold the delayed events.*?```sql\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/library/recovery.md")));
+                .matcher(Files.readString(Path.of("../../docs/operations/backup.md")));
         assertThat(hold.find()).isTrue();
         warehouse.execute(hold.group(1));
         warehouse.moveToNewBroker();

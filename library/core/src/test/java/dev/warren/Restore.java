@@ -9,7 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-// manual:begin
+/**
+ * Runs the steps of "Restore your own service" in the manual. Copy it into your service's project, and replace
+ * {@code Billing} and the name {@code alice}, which goes into the audit log.
+ *
+ * <p>List every type that the service or its sagas consume in one of the two sets, and no other. The restored types are
+ * those that a restored service publishes. They are recovered only up to the snapshot.
+ *
+ * <p>With the starter for Spring Boot or Micronaut, make the same calls in your application:
+ *
+ * <ul>
+ *   <li>For {@code inspect}, set {@code warren.enabled=false}, and call {@code inspectQueues} and {@code inspectSagas}
+ *       of {@code WarrenTester}.
+ *   <li>For {@code cancel}, start one instance with a broker port on which nothing listens, and call
+ *       {@code WarrenTemplate.cancelOrPreventSaga}. Copy the keys, because an unknown one is accepted too.
+ *   <li>For {@code recover} and {@code finish}, start one instance normally, and pass {@code WarrenTemplate.warren()}
+ *       to {@link #recover}.
+ * </ul>
+ */
 class Restore {
     static final Set<String> RESTORED_TYPES = Set.of("billing.invoiced.v1");
     static final Set<String> OTHER_TYPES = Set.of("shop.ordered.v1", "stock.requested.v1", "stock.reserved.v1");
@@ -63,4 +80,3 @@ class Restore {
         System.out.println(recovery.gap());
     }
 }
-// manual:end

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows "Restore one service" in docs/library/recovery.md, with its program. */
+/** Follows "Restore your own service" in docs/operations/backup.md, with its program. */
 @Tag("slow")
 @ResourceLock("Billing.service")
 class RestoreExampleIT {

@@ -12,6 +12,36 @@ import org.jspecify.annotations.Nullable;
  * A period in which the service may have lost events, and what the journal shows about it. Counts are per handler, so
  * an event that two handlers lack counts twice. Immutable.
  *
+ * <h2>Detection</h2>
+ *
+ * <p>Each instance writes a marker to its database and its broker when it starts and stops, and at every
+ * {@code messaging.recovery.interval}. If the two differ, Warren opens a gap, and reports it in the log, the health,
+ * the gauge {@code warren.recovery.gap} and the deployment check. A failover that loses less than one interval can
+ * leave the markers equal. Warren then notices only events that the journal has, and not while a queue could hold them
+ * all. A queue that is recreated from the broker's own exported definitions is not noticed either.
+ *
+ * <p>After a new broker or a replaced queue, Warren delivers the missing events automatically, unless a suspicion is
+ * open or the service recently ran without their handler. A known loss stays reported until an operator ends it,
+ * because a consumer cannot prove that every publisher has written to the journal. {@code DATABASE_RESTARTED} and
+ * {@code REQUESTED} also close once nothing is missing or unknown.
+ *
+ * <h2>Held work</h2>
+ *
+ * <p>A service whose database never wrote the broker's marker takes nothing from its queues, and its delayed events,
+ * recurring events and deadlines wait. It stays ready, publishes other events and continues its sagas' calls. Events
+ * that were published after a held event was due are handled before it. Nothing is held if the broker has no marker,
+ * the service may not read it, the service consumes nothing, or less than a minute is lost. That minute is measured
+ * between markers, so it can be two intervals longer. Even without a hold, a saga's deadlines wait while a restore's
+ * gap has events for it, and up to ten more minutes for the other handlers.
+ *
+ * <p>A second database on the virtual host, such as that of staging, is held in the same way, while the first
+ * continues. No dismissal releases it, so give it its own virtual host. Its own events still reach the first one's
+ * consumers. While the first does not consume, a copy that is less than a minute old, or an empty database that catches
+ * up, is taken for a replacement. If both have consumed, stop the second, and recover the first one's gap.
+ *
+ * <p>A database that is new at each run, as in tests, can have {@code options=-c%20warren.disposable=on} in its JDBC
+ * URL. It never holds its work, so never connect it to production's broker.
+ *
  * @param id changes whenever the gap grows, so that a decision applies only to what the operator has seen
  * @param missingByHandler the events that are not handled, held, being retried or dead letters, by a name such as
  *     {@code billing} or {@code billing/mail}

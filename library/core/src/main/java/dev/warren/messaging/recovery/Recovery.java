@@ -56,6 +56,20 @@ public interface Recovery {
      * It releases the queues that a gap holds, but delayed events and deadlines wait until that gap ends.
      * The audit log gets {@code RECOVERED} first, and then {@code RECOVERY_COMPLETED} or {@code RECOVERY_FAILED}.
      *
+     * <p>It leaves out events that are replayed, unreadable or older than the inbox, that have no running handler, or
+     * that are ordered and would come too late. Correct the subjects of those ordered events by hand. It parks the
+     * redriven dead letters that are not handled yet again. A non-transactional handler can run twice for an event that
+     * is also still in its queue.
+     *
+     * <p>It also leaves out the service's own events whose work seems undone, because the inbox has no row for their
+     * cause from that time. The events of a non-transactional handler can wrongly seem so, unless the period selects
+     * types and ends before this instance started. The recovery of the gap delivers them, together with the undone
+     * events that no handler has caused.
+     *
+     * <p>A service can still receive both the old and the new copy of its own event, with different ids. That happens
+     * if a queue was kept, another handler had handled the cause before the backup, a saga published it after a call, a
+     * deadline or a repair, or a gap is recovered afterwards. Make such handlers idempotent by a business key.
+     *
      * @param actor who has decided it, for the audit log
      * @throws IllegalArgumentException if no running instance has the period's handler, or it begins in the future
      * @throws IllegalStateException if this instance has no handler, or lacks another one's erasure rule
@@ -79,6 +93,8 @@ public interface Recovery {
      * such a gap needs {@link #dismiss}. Each event reaches only the handlers that lack it.
      * They run as for a new event, so they may repeat an email, and they publish their events again with new ids.
      * Held queues are released after the delivery, and delayed events and deadlines when its events are handled.
+     * Unlike the recovery of a period, it delivers ordered events that come too late, and leaves out the events from
+     * before a handler was added. If the service consumes a type that a restored service publishes, recover periods.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again
@@ -97,7 +113,8 @@ public interface Recovery {
 
     /**
      * Opens a gap for a loss that Warren cannot notice, such as a purged queue, or widens the open one. It waits for
-     * {@link #recover}, and closes if nothing is missing or unknown.
+     * {@link #recover}, and closes if nothing is missing or unknown. After you purge a queue on purpose, call this and
+     * then {@link #dismiss}, so that no later gap includes the purged events.
      *
      * @param since the comparison includes at least the events that were published from this time on
      */

@@ -1,4 +1,109 @@
-/** Notices that the database and the broker have different histories, and recovers missing events from the journal. */
+/**
+ * Notices that the database and the broker have different histories, and recovers missing events from the journal.
+ *
+ * <p>The manual has the steps of a restore. This page has the rarer cases. The <em>snapshot</em> is the time to which a
+ * database was restored. The <em>restored types</em> are those that a restored service publishes. Their events from
+ * after the snapshot are <em>undone</em>: they describe work that the database no longer has. Run SQL as the tables'
+ * owner, with their schema in the {@code search_path}.
+ *
+ * <h2>The time of the snapshot</h2>
+ *
+ * <p>It is the end of a base backup, the recovery target, or a standby's {@code pg_last_xact_replay_timestamp()}. Each
+ * dump has its own snapshot, also within {@code pg_dumpall}. This script records it, and fails if the dump does:
+ *
+ * <pre>{@code
+ * rm -f billing.time
+ * psql "$DATABASE" -v ON_ERROR_STOP=1 <<'SQL'
+ * begin isolation level repeatable read;
+ * select pg_export_snapshot() as id,
+ *   to_char(clock_timestamp() at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') as time \gset
+ * \setenv SNAPSHOT :id
+ * \setenv SNAPSHOT_TIME :time
+ * \! pg_dump --snapshot "$SNAPSHOT" -Fc -f billing.dump "$DATABASE" && echo "$SNAPSHOT_TIME" > billing.time
+ * commit;
+ * SQL
+ * test -s billing.time
+ * }</pre>
+ *
+ * <h2>Before the recovery</h2>
+ *
+ * <ul>
+ *   <li>Enter any lost data that the handlers' answers depend on, such as a delivery of stock.
+ *   <li>A saga that sent no command after the snapshot is not listed, so find its cancellation in the old database or
+ *       in your logs.
+ *   <li>Recovered events are handled in the journal's order if one instance runs and its handlers have the default
+ *       options. If a handler of compensations has a name or its own threads, pause it before the start, with
+ *       {@code insert into warren_pauses values ('billing', 'HANDLER', 'alice', null, now())}. Delete that row when the
+ *       other queues are empty, while the recovery still waits.
+ *   <li>If an event type acts as a deadline, recover it last, in its own period.
+ *   <li>A restore loses the retries of types that the journal does not keep. If the old database is readable, copy them
+ *       as below, and do not ask their publishers for them. Treat them like the messages of a queue that you kept.
+ * </ul>
+ *
+ * <pre>{@code
+ * psql "$OLD_DATABASE" -c "\copy (select * from outbox where exchange = 'billing.own'
+ *   and encode(properties, 'escape') like any (array['%shop.registered.v1%'])) to retries.tsv"
+ * psql "$DATABASE" -c 'create temp table saved (like outbox)' -c '\copy saved from retries.tsv' \
+ *   -c 'insert into outbox select * from saved on conflict do nothing'
+ * }</pre>
+ *
+ * <h2>What to compare afterwards</h2>
+ *
+ * <ul>
+ *   <li>Every listed saga can have gone another way. Compare its steps with its participants' data, not only its
+ *       status.
+ *   <li>For a saga that you cancelled, undo each step that is still in effect, but no compensation. Check its awaited
+ *       step, which is compensated even if it was refused.
+ *   <li>For another saga that was {@code NOT_STARTED}, repeat its lost request. If it has then started, undo the
+ *       duplicates. Otherwise finish it by hand.
+ *   <li>Sagas that use calls or a hand-written decider, or that ended without a compensation, are not listed. Compare
+ *       them with the old database or their participants. Once those from the backup have ended, also compare those of
+ *       {@code select saga, key from warren_sagas where history like '%a restore has undone%'}.
+ *   <li>A restored participant can have answered differently. Compare its data with each saga that its owner lists.
+ *   <li>The messages of a kept queue were handled before the recovered events. So can a compensation whose command is
+ *       retried or parked, or whose service you did not stop. Compare their subjects with the publisher's data. Remove
+ *       the effects of cancelled sagas and of undone events, and those of the events that they have caused.
+ *   <li>If a recovered handler has scheduled a delayed event that you deleted, cancel the new event. Finish the work of
+ *       a deleted event by hand only if its saga instance does not exist, and for each occurrence if it recurs.
+ *   <li>The seconds around the snapshot are uncertain, so compare the effects of the restored types there. If a result
+ *       left out events whose work "seems undone", compare that whole period, and publish the missing ones again.
+ *   <li>Other services have handled the undone events, and get new ones from the repeated work. Inform their owners.
+ * </ul>
+ *
+ * <p>The gap should now count only undone events, so dismiss it, and do not recover it. A forecast of the restored
+ * types from the snapshot until now counts them in its warnings. If the gap's first event is older than the snapshot,
+ * recover from an earlier time. If its count stays higher for a few minutes, you have missed a type. If the backup has
+ * rows from after the snapshot, recover again with the real time.
+ *
+ * <h2>Several restored services</h2>
+ *
+ * <p>Finish each step in all services before you begin the next, because a late purge would remove new events. Each
+ * type's period ends at its publisher's snapshot, and begins at least an hour before the earliest snapshot. If
+ * {@code billing} and {@code shop} are restored, and {@code bank} is not, {@code billing} has three periods:
+ *
+ * <pre>{@code
+ * recovery.recover(new RecoveryPeriod(from, Instant.now()), Set.of("bank.paid.v1"), "alice");
+ * recovery.recover(new RecoveryPeriod(from, shopSnapshot), Set.of("shop.ordered.v1"), "alice");
+ * recovery.recover(new RecoveryPeriod(from, billingSnapshot), Set.of("billing.invoiced.v1"), "alice");
+ * }</pre>
+ *
+ * <ul>
+ *   <li>A consumer whose snapshot is later than its publisher's has handled the undone events in between. Remove their
+ *       effects, unless the publisher has repeated that work.
+ *   <li>An event outside the journal is lost if it was published before its publisher's snapshot, and handled or parked
+ *       after its consumer's. Publish it again.
+ *   <li>A restored publisher's new events can overtake the lost ones. They also reuse sequence numbers, so a decider
+ *       ignores them. It reports {@code SEQUENCE_REUSED} only if the instance has recently seen the subject.
+ *   <li>A period cannot select a publisher. If a restored service and another one publish the same type, recover it
+ *       until now, and correct the effects of its undone events by hand.
+ * </ul>
+ *
+ * <h2>Another broker</h2>
+ *
+ * <p>Before a planned move, and before you roll one back, stop the publishers and let the queues empty. After a loss,
+ * compare the data from the start of each consumer's backlog. Skip the lost events that ordered events await. A saga
+ * whose command or reply was lost compensates at its timeout, so compare it with its participants.
+ */
 @NullMarked
 package dev.warren.messaging.recovery;
 

@@ -115,7 +115,8 @@ public final class ReplayCommand extends WritingCommand {
             paramLabel = "URI",
             description = "With --missed, use this broker instead of the local system's, for example"
                     + " amqps://user:password@host/vhost. The user must be"
-                    + " allowed to read the journal, and to read and write the service's queues.")
+                    + " allowed to read the journal, and to read and write the service's queues. The service's database"
+                    + " is not read, so dead letters and events about erased persons are sent too.")
     private String broker;
 
     @Option(
