@@ -47,14 +47,15 @@ import org.slf4j.LoggerFactory;
 @Factory
 public final class OrderService {
 
-    private static final Logger log = LoggerFactory.getLogger(OrderService.class);
-
     public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("order-service")
             .publishes(OrderEvent.class, ApprovalRequested.class)
             .consumes(CreditReserved.class, CreditRefused.class, CreditReleased.class)
             .consumes(ApprovalGranted.class, ApprovalRefused.class)
             .consumes(PaymentCaptured.class, PaymentDeclined.class, PaymentRefunded.class, PaymentChargedBack.class)
             .consumes(PaymentStep.class));
+
+    /** Not static, because every command of {@code ./warren} reads the description, and would then set up logging. */
+    private final Logger log = LoggerFactory.getLogger(OrderService.class);
 
     public static void main(String[] arguments) {
         Micronaut.run(OrderService.class, arguments);

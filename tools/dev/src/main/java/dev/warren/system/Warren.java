@@ -54,8 +54,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "warren",
         description = "Run and operate Warren, an event-driven order system on RabbitMQ.",
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
+        synopsisSubcommandLabel = "COMMAND")
+public final class Warren {
+    private static final List<Class<?>> COMMANDS = List.of(
             Up.class,
             Restart.class,
             Down.class,
@@ -80,9 +81,8 @@ import picocli.CommandLine.Spec;
             TokenCommand.class,
             NewCommand.class,
             TopologyCommand.class,
-            DocumentsCommand.class
-        })
-public final class Warren {
+            DocumentsCommand.class);
+
     private Warren() {}
 
     public static void main(String[] arguments) {
@@ -90,11 +90,29 @@ public final class Warren {
             // As the warren script does. A service's configuration would mix log lines into the output.
             System.setProperty("logback.configurationFile", "launcher-logback.xml");
         }
-        System.exit(commandLine().execute(arguments));
+        // Picocli would search every jar for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
+        System.exit(commandLine(arguments).execute(arguments));
     }
 
-    static CommandLine commandLine() {
+    /** Contains only the command that the arguments name, if any, because reading all commands takes longer than running most. */
+    static CommandLine commandLine(String... arguments) {
         var warren = new CommandLine(new Warren());
+        COMMANDS.stream()
+                .filter(it -> arguments.length > 0
+                        && it.getAnnotation(Command.class).name().equals(arguments[0]))
+                // This one describes all the others.
+                .filter(it -> it != DocumentsCommand.class)
+                .filter(it -> ToolsContainer.current()
+                        .map(tools -> tools.offers(arguments[0]))
+                        .orElse(true))
+                .findFirst()
+                .ifPresentOrElse(warren::addSubcommand, () -> addAll(warren));
+        return configure(warren);
+    }
+
+    private static void addAll(CommandLine warren) {
+        COMMANDS.forEach(warren::addSubcommand);
         // The module proof depends on this one, so it registers its commands as services.
         ServiceLoader.load(WritingCommand.class).forEach(warren::addSubcommand);
         if (!warren.getSubcommands().containsKey("bench")) {
@@ -109,6 +127,9 @@ public final class Warren {
                 .ifPresent(tools -> List.copyOf(warren.getSubcommands().keySet()).stream()
                         .filter(name -> !tools.offers(name))
                         .forEach(warren.getCommandSpec()::removeSubcommand));
+    }
+
+    private static CommandLine configure(CommandLine warren) {
         withHelp(warren);
         warren.registerConverter(UUID.class, Typed::id).registerConverter(Instant.class, Typed::time);
         var usual = warren.getParameterExceptionHandler();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** One service's HTTP edge, as a client sees it. Thread-safe; calls block. */
 public final class Edge {
@@ -134,7 +135,7 @@ public final class Edge {
     public double metric(String lines) throws IOException {
         return text("/prometheus")
                 .lines()
-                .filter(line -> line.matches(lines))
+                .filter(Pattern.compile(lines).asMatchPredicate())
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }
