@@ -1,0 +1,65 @@
+package dev.warren.system;
+
+import dev.warren.local.Await;
+import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.local.internal.system.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What keeps the start of a command short. */
+class QuickStartTest {
+
+    /** Prints its arguments, and writes an empty archive if they ask for one. */
+    private static final String JAVA = """
+            #!/bin/sh
+            for word; do
+              echo "$word"
+              case $word in -XX:ArchiveClassesAtExit=*) : >"${word#*=}" ;; esac
+            done
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void only_the_named_command_is_loaded_unless_it_describes_the_others() {
+        assertThat(Warren.commandLine("token", "--operator").getSubcommands()).containsOnlyKeys("token");
+        for (String word : List.of("help", "documents", "statsu")) {
+            assertThat(Warren.commandLine(word).getSubcommands()).containsKeys("token", "status", "test");
+        }
+    }
+
+    @Test
+    void the_commands_after_the_first_up_use_an_archive_of_their_classes() throws IOException {
+        Files.copy(Path.of("../../warren"), folder.resolve("warren"));
+        for (String name : List.of("tools/dev/target/lib", ".warren", "jdk/bin")) {
+            Files.createDirectories(folder.resolve(name));
+        }
+        Files.createFile(folder.resolve("tools/dev/target/dev.jar"));
+        Files.createFile(folder.resolve(".warren/state.json"));
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
+        for (String program : List.of("jdk/bin/java", "jdk/bin/javac")) {
+            assertThat(Files.writeString(folder.resolve(program), JAVA).toFile().setExecutable(true))
+                    .isTrue();
+        }
+
+        assertThat(run("up")).noneMatch(it -> it.contains("Archive"));
+
+        assertThat(Await.until(Duration.ofSeconds(30), () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:SharedArchiveFile=")))).isTrue();
+    }
+
+    private List<String> run(String command) {
+        return new Command(
+                        List.of("sh", folder.resolve("warren").toString(), command),
+                        Map.of("JAVA_HOME", folder.resolve("jdk").toString()))
+                .run()
+                .lines();
+    }
+}
