@@ -132,6 +132,9 @@ final class SettingsRules {
         match("PAYMENTS_PROVIDER", String.join("|", providers), String.join(" or ", providers));
         if (settings.get("PAYMENTS_PROVIDER").equals("stripe")) {
             require("PAYMENTS_STRIPE_KEY", "your API key");
+            if (!settings.has("payment-service.PAYMENTS_STRIPE_RETURN_URL")) {
+                require("PAYMENTS_STRIPE_RETURN_URL", "the page to which customers return after they authenticate");
+            }
         } else if (settings.get("PAYMENTS_PROVIDER").equals("simulated")
                 && settings.get("PAYMENTS_STRIPE_LIVE").equalsIgnoreCase("true")) {
             problems.add("PAYMENTS_STRIPE_LIVE is true, but PAYMENTS_PROVIDER is simulated. Change one of them.");
