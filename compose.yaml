@@ -1,8 +1,11 @@
 # Runs the whole system in containers: docker compose up --build. Ports are published only on the loopback interface.
 # Passwords are generated at the first start and stored in the volume "secrets".
 # Put settings into the file .env. The files in deploy/docker/environment list those that each service receives.
-# --profile scale adds a second instance of each service and a load balancer in front of order-service.
-# --profile observability adds Prometheus, Grafana, Jaeger and Loki.
+# Any other setting there stops the start, and "docker compose logs settings" shows the remedy.
+# --profile scale adds a second instance of each service, and a load balancer for order-service on port 8090.
+# --profile observability adds Prometheus (9090), Grafana (3000), Jaeger (16686) and Loki. A service looks for Jaeger
+# and Loki only when it starts, so restart those that were already running.
+# To upgrade, run "docker compose build" and "docker compose run --rm setup", and then start the system again.
 # The mount option z lets containers read files of the checkout under SELinux. Z would reserve them for one container.
 
 x-service: &service
@@ -99,6 +102,7 @@ services:
       retries: 30
 
   postgres:
+    # A newer major version cannot open the data in an existing volume.
     image: postgres:17
     restart: unless-stopped
     depends_on:
@@ -163,6 +167,8 @@ services:
       - secrets:/secrets:ro
 
   # Runs one command of ./warren against these containers: docker compose run --rm tools demo
+  # Add -T when you redirect its output. To give a command a file, mount it, and run the command as the file's owner:
+  # docker compose run --rm --user "$(id -u)" -v "$PWD/prices.csv:/prices.csv:ro,z" tools prices import /prices.csv
   tools:
     image: warren-system
     pull_policy: never

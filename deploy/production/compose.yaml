@@ -2,6 +2,11 @@
 # That script adds production/generated/compose.yaml, which has the services and each container's settings and secrets.
 # The volumes have other names than those of the trial in the root folder, so the two share none under any project name.
 # An official image is rebuilt only under its newest tags, so these name a series whose releases share their data format.
+# The monitoring images are pinned, and change with Warren's releases.
+#
+# Put your changes into production/compose.override.yaml. Relative paths in it are resolved from this folder.
+# Do not move the volumes there, because a restore writes to them. To use another disk, set data-root in Docker's
+# daemon.json. A new installation of Docker 29 or newer keeps its images apart, under root in /etc/containerd/config.toml.
 name: warren-production
 
 x-logging: &logging

@@ -5,6 +5,8 @@ metadata:
   name: rabbitmq
 spec:
   # The tested release series. RabbitMQ cannot be downgraded, so name the image of your cluster here if it is newer.
+  # Before and after each move to the next series, run:
+  # kubectl -n warren exec rabbitmq-server-0 -- rabbitmqctl enable_feature_flag all
   image: rabbitmq:4.2-management
   replicas: 1
   rabbitmq:

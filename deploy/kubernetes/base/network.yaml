@@ -1,5 +1,19 @@
 # The selected pods accept only the incoming connections that are listed here. The services are also limited to the
-# listed outgoing connections. docs/operations/kubernetes.md lists the connections that you may have to add.
+# listed outgoing connections.
+#
+# Add a policy for each further connection. One from a service needs an egress rule for the service's pods. One from a
+# pod of your own needs an ingress rule for the pods that receive it. docs/operations/deployment.md has an example.
+#
+#   From                   To                                                 Usual port
+#   every service          the identity provider                              443
+#   every service          an OTLP collector                                  4318
+#   every service          an external broker, database or connection pooler  its own
+#   every service          a registered or discovered service                 its own
+#   notification-service   a webhook receiver                                 443
+#   order-service          the Kubernetes API server, for discovery           443 or 6443
+#   Prometheus             every service                                      8080
+#   a listener             the broker                                         5672 or 5671
+#   an approver            the broker, and its database                       5672 or 5671, and 5432
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -71,7 +85,7 @@ spec:
         - port: 1025
 ---
 # A policy cannot name a host, so this one allows HTTPS to public addresses. You can replace the blocks with Stripe's API
-# addresses. Stripe's webhooks arrive through order-service.
+# addresses (https://docs.stripe.com/ips). Stripe's webhooks arrive through order-service.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,8 @@
 # Creates the databases, roles, queues, broker users and policies. It keeps what already exists, so it can run with
 # every deployment.
-# It fails and is retried until the database and the broker are available.
+# It fails and is retried until the database and the broker are available. CreateContainerConfigError means that one of
+# them does not exist yet: check with "kubectl -n warren get rabbitmqclusters,clusters".
+# If "kubectl apply" reports an immutable field, run "kubectl -n warren delete job setup", and apply the overlay again.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -140,7 +140,10 @@ public record MessagingConfiguration(
             name = "messaging.registry",
             meaning = "Settings of the service registry's heartbeats, under `messaging.registry`.")
     public record RegistryConfiguration(
-            @Setting(usual = "5s", meaning = "Interval between the heartbeats of an instance, 50 ms to 10 min")
+            @Setting(
+                    usual = "5s",
+                    meaning = "Interval between the heartbeats of an instance, 50 ms to 10 min. Every instance consumes"
+                            + " every heartbeat, so from about 200 instances on, use 30s with an expiry of 90s")
             Duration interval,
 
             @Setting(
@@ -173,7 +176,8 @@ public record MessagingConfiguration(
     public record MigrationsConfiguration(
             @Setting(
                     meaning = "Database role that owns the tables and runs the migrations; by default, the "
-                            + "data source's role runs them")
+                            + "data source's role runs them. With `messaging.migrations.url`, that role's login is taken"
+                            + " only from a HikariCP pool")
             @Nullable
             String username,
 
@@ -189,7 +193,8 @@ public record MessagingConfiguration(
             @Setting(
                     usual = "false",
                     meaning = "If true, the process runs the migrations and exits; use it as a separate "
-                            + "deployment step, so that the service does not need the owner's credentials")
+                            + "deployment step, so that the service does not need the owner's credentials. It waits"
+                            + " for the database, and exits with 1 if a migration is broken or refused")
             boolean only,
 
             @Setting(
@@ -201,7 +206,9 @@ public record MessagingConfiguration(
             @Setting(
                     meaning = "JDBC URL that connects migrations directly to PostgreSQL; set it if the data "
                             + "source uses a pooler such as PgBouncer. By default, migrations connect in the "
-                            + "same way as the data source")
+                            + "same way as the data source. Through a pooler, they need two connections and no"
+                            + " `idle_transaction_timeout`, and PostgreSQL's timeouts can interrupt an index build. Without this URL or a HikariCP pool,"
+                            + " they must end within the builder's `startupTimeout`")
             @Nullable
             String url) {
 

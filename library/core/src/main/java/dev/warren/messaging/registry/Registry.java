@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>The list is kept in memory and can be out of date. Heartbeats are published every
  * {@code messaging.registry.interval} (default 5 seconds), and a crashed instance stays listed until
- * {@code messaging.registry.expiry} (default 15 seconds) has passed.
+ * {@code messaging.registry.expiry} (default 15 seconds) has passed. It has at most 2,000 instances.
  *
  * @since 0.1.0
  */

@@ -127,7 +127,7 @@ final class MigrationRules extends BaseCallback {
         boolean rowsLocked = read.stream().anyMatch(it -> after.get(it).written());
         if (!read.isEmpty() && (!closed.isEmpty() || rowsLocked)) {
             throw new IllegalStateException(
-                    "%s goes through all of %s while others cannot write to %s. Instead: %s (docs/operations/database-migrations.md)"
+                    "%s goes through all of %s while others cannot write to %s. Instead: %s (see the Javadoc of MigrationRulesIT)"
                             .formatted(
                                     migration.getScript(),
                                     read.stream()

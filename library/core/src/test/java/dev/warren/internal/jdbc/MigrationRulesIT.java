@@ -26,7 +26,45 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever writes a migration is told here what would stop the release that is at work. */
+/**
+ * Checks that no released migration has changed, and that a new one lets the running release continue. It covers the
+ * library and the services in the root of the checkout, but not the examples.
+ *
+ * <p>A migration must not scan a table while it holds a lock that blocks writes. These forms are safe:
+ *
+ * <ul>
+ *   <li>An index: {@code create index concurrently if not exists}, in a migration of its own.
+ *   <li>A column with a constant default or {@code now()}: one {@code add column}.
+ *   <li>A column whose default differs by row: {@code add column}, then {@code set default}, then fill it in batches.
+ *   <li>Another type: add a new column, fill it in batches, and read it from the next release on.
+ *   <li>A check or a foreign key: {@code add constraint … not valid}, and {@code validate constraint} in the next
+ *       migration.
+ *   <li>{@code set not null}: first add and validate {@code check (… is not null)} in that way.
+ *   <li>A unique constraint: create its index concurrently, and {@code add constraint … unique using index} in the next
+ *       migration.
+ *   <li>An update or a deletion of many rows: batches that each commit.
+ * </ul>
+ *
+ * <p>A script with batches needs the line {@code executeInTransaction=false} in a file that has the script's name
+ * followed by {@code .conf}. An interrupted script runs again, so it must skip the rows that it has updated:
+ *
+ * <pre>{@code
+ * do $$
+ * declare
+ *     low bigint := (select min(id) from parcels);
+ *     newest constant bigint := (select max(id) from parcels);
+ * begin
+ *     while low <= newest loop
+ *         update parcels set label = 'parcel ' || id where id between low and low + 9999 and label is null;
+ *         commit;
+ *         low := (select min(id) from parcels where id > low + 9999);
+ *     end loop;
+ * end $$;
+ * }</pre>
+ *
+ * <p>It misses the rows that the running release writes behind it. Let one release write the new column, and fill the
+ * remaining rows in the next.
+ */
 @Tag("slow")
 class MigrationRulesIT {
 

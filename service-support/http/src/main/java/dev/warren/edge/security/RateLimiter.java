@@ -142,7 +142,8 @@ final class RateLimiter {
 
     /**
      * The rate limit for each caller on each instance, under {@code edge.rate-limit}. It applies when security is
-     * enabled. Operators, support staff, listeners and readers are exempt.
+     * enabled. Operators, support staff, listeners, readers and warehouses are exempt. Refused requests count too. The
+     * files of the live page have separate limits, which are ten times as high.
      *
      * @param perSecond The sustained number of requests per second, 1 to 100,000.
      * @param burst The maximum number of requests in a burst, 1 to 100,000.

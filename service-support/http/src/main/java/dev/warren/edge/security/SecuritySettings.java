@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Token verification, under {@code edge.security}. These settings apply when {@code micronaut.security.enabled} is
  * true. Set exactly one of {@code secret}, {@code secret-file} and {@code jwks-url}.
  *
- * @param secret The HS256 secret shared with the token issuer, at least 32 bytes.
+ * @param secret The HS256 secret shared with the token issuer, at least 32 bytes with 12 distinct characters.
  * @param secretFile A file that contains the HS256 secret.
  * @param jwksUrl The URL of the issuer's public keys, for RS256, PS256 and ES256. The keys are cached, so the URL can
  *     be temporarily unavailable.

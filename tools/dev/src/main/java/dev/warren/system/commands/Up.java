@@ -67,7 +67,10 @@ public final class Up implements Callable<Integer> {
     @Option(
             names = "--tls",
             description = "Use TLS for all connections, with certificates from a locally generated certificate"
-                    + " authority. Stays in effect until --no-tls or --fresh.")
+                    + " authority. Clients trust .warren/tls/authority.pem, and listeners present client.pem beside it."
+                    + " A start in the last 60 days of their year replaces them. It needs a single broker node that this command"
+                    + " starts outside Docker. Added services and the fake Stripe server keep plain HTTP."
+                    + " Stays in effect until --no-tls or --fresh.")
     private boolean tls;
 
     @Option(names = "--no-tls", description = "End --tls.")
@@ -75,8 +78,9 @@ public final class Up implements Callable<Integer> {
 
     @Option(
             names = "--cluster",
-            description = "Run the broker as a three-node cluster that tolerates the failure of one node. Stays"
-                    + " in effect until --fresh.")
+            description = "Run the broker as a three-node cluster that tolerates the failure of one node. It needs"
+                    + " an installed or downloaded RabbitMQ. After ./warren down, an existing node becomes the first, and keeps its queues."
+                    + " Stays in effect until --fresh.")
     private boolean cluster;
 
     @Option(
