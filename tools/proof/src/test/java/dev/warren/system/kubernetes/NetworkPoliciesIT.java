@@ -86,7 +86,7 @@ class NetworkPoliciesIT {
 
     @Test
     void the_example_in_the_manual_adds_monitoring() throws IOException {
-        String page = Files.readString(Path.of("../../docs/operations/kubernetes.md"));
+        String page = Files.readString(Path.of("../../docs/operations/deployment.md"));
         String example = page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1");
         var policies = new ArrayList<>(network.policies());
         policies.addAll(Manifests.read(example).all(NetworkPolicy.class));

@@ -67,6 +67,17 @@ class ConfigureTest {
     }
 
     @Test
+    void the_settings_in_the_manual_start_a_shop() throws IOException {
+        String settings = found("(?s)```ini\n(.*?)```", Path.of("../../docs/operations/server.md"))
+                .getFirst()
+                .replaceAll("(?m)^SHOP_BACKUP_.*\n", "");
+
+        JsonNode containers = folder.configure(settings + "SHOP_BACKUP_TO=none\nORDERS_APPROVALS=stock");
+
+        assertThat(having("whsec_", containers)).containsExactly("payment-service");
+    }
+
+    @Test
     void every_documented_setting_reaches_a_service() throws IOException {
         assertThat(documentedVariables())
                 .hasSizeGreaterThan(100)
@@ -78,6 +89,7 @@ class ConfigureTest {
             SHOP_DOMAIN=https://shop.example.com       | SHOP_DOMAIN must be one domain
             PAYMENTS_PROVIDER="stripe"                 | PAYMENTS_PROVIDER must be simulated or stripe
             PAYMENTS_PROVIDER=stripe                   | PAYMENTS_STRIPE_KEY is not set
+            PAYMENTS_PROVIDER=stripe                   | PAYMENTS_STRIPE_RETURN_URL is not set
             PAYMENTS_STRIPE_LIVE=true                  | but PAYMENTS_PROVIDER is simulated
             NOTIFICATIONS_SMTP_HOST=localhost          | so not localhost
             NOTIFICATIONS_SMTP_PORT=587 # submission   | NOTIFICATIONS_SMTP_PORT must be a port

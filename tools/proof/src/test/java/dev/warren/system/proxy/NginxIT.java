@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class NginxIT {
 
-    private static final Path DOCUMENTATION = Path.of("../..", "docs", "operations", "proxies.md");
+    private static final Path DOCUMENTATION = Path.of("../..", "docs", "operations", "deployment.md");
     private static final String DEFAULT = "location /warren/ { proxy_pass http://127.0.0.1:8080/; }";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SOON = Duration.ofMinutes(2);
