@@ -1,13 +1,13 @@
 package dev.warren.system;
 
-import dev.warren.local.Await;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.local.Await;
 import dev.warren.local.internal.system.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,10 @@ class QuickStartTest {
 
         assertThat(run("up")).noneMatch(it -> it.contains("Archive"));
 
-        assertThat(Await.until(Duration.ofSeconds(30), () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:SharedArchiveFile=")))).isTrue();
+        assertThat(Await.until(
+                        Duration.ofSeconds(30),
+                        () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:SharedArchiveFile="))))
+                .isTrue();
     }
 
     private List<String> run(String command) {
