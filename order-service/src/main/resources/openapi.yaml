@@ -498,12 +498,12 @@ paths:
   /events:
     get:
       summary: Streams the events of all services as server-sent events.
-      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the shop's own events about them. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset`, `closing` and `live`, which have no id, and `position`."
+      description: "Streams the events of all services as server-sent events. Personal data is omitted. The `event` field is the event type, and `data` is the CloudEvent in structured JSON. Customers receive only the shop's own events about them. A client that reconnects with `Last-Event-ID` receives the events it missed. The feed also sends the control events `reset`, `closing` and `live`, which have no id, and `position`. After `reset`, it continues with the oldest event in the journal. The server closes the connection after `edge.feed.lifetime`, when the token expires, or if the client is too slow. An event must match all filters."
       operationId: events
       parameters:
         - name: types
           in: query
-          description: "a comma-separated list of event types: `order.placed.v2` for one version, `order.placed` for all versions, or a wildcard such as `order.*`. An entry that can match no new event is refused"
+          description: "a comma-separated list of at most 50 event types: `order.placed.v2` for one version, `order.placed` for all versions, or a wildcard such as `order.*`, which does not include `order-approval.*`. An entry that can match no new event is refused"
           schema:
             type: string
         - name: subject
@@ -898,6 +898,16 @@ paths:
   /notifications:
     get:
       summary: "Lists the notifications that the caller may see, optionally only those for one order or user."
+      description: |-
+        Lists the notifications that the caller may see, optionally only those for one order or user.
+
+        A notification is `SENDING` while it is retried. It is `WAITING_FOR_ADDRESS` if user-service does
+        not know the user, and then fails with `ERASED_USER`, or with `NO_ADDRESS` after
+        `notifications.address-deadline`. It is `SKIPPED` if a later event has made it untrue. A refund that
+        was cancelled at the provider is listed as a skipped `refund-failed`.
+
+        With a webhook, the channel is still `email`, and a refusal has the reason
+        `REFUSED_BY_MAIL_SERVER`.
       operationId: notifications
       parameters:
         - $ref: "#/components/parameters/orderId"
@@ -1000,7 +1010,11 @@ paths:
   /notifications/{id}/resend:
     post:
       summary: Resends an email to the user's current address.
-      description: "Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has already resent this email with the same `Idempotency-Key`, nothing is sent."
+      description: |-
+        Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has already resent this email with the same `Idempotency-Key`, nothing is sent.
+
+        The original must be sent or have failed. Each request queues another copy, even while an earlier copy is
+        being sent. A copy of a confirmation shows the delivery address at the time of the confirmation.
       operationId: resendMail
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -1049,7 +1063,7 @@ paths:
   /notifications/{id}/text:
     get:
       summary: Returns the subject and text of a notification's email.
-      description: "Returns the subject and text of a notification's email. The text is not stored. It is rendered from the current template and the user's current name, so it may differ from what was sent."
+      description: "Returns the subject and text of a notification's email. The text is not stored. It is rendered from the current template and the user's current name, so it may differ from what was sent. The name is `...` if user-service does not return the user."
       operationId: mailText
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1131,7 +1145,18 @@ paths:
   /orders:
     get:
       summary: "Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference."
-      description: "Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference. The warehouse's role can list only the orders that are still to be shipped."
+      description: |-
+        Lists the orders that the caller may see, optionally filtered by user, status, days, fulfillment or reference. The warehouse's role can list only the orders that are still to be shipped.
+
+        A search with `q` takes the beginning of an email address, or the beginning of each word of a name.
+        Punctuation can be left out, and so can accents if the database uses UTF-8. A name with more than 200 matching
+        users finds only those with exactly that name, and returns 400 if they are none or still too many. A part of an
+        order id needs four characters, or six if all are digits. Amounts and dates look like `64.40`, `64,40
+        EUR`, `2026-12-24`, `24.12.2026` or `Dec 24, 2026`. A reference may follow a `#`. Its
+        matches come last, and only if the first page has room, so use the parameter `reference` to get them all.
+
+        A search by name or email address needs user-service, and one by a payment's id or reference needs
+        payment-service. The list of orders to ship needs payment-service too.
       operationId: orders
       parameters:
         - $ref: "#/components/parameters/userId"
@@ -1221,7 +1246,15 @@ paths:
         - Orders
     post:
       summary: "Places an order, which is then processed asynchronously."
-      description: "Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one order. The example's `userId` is made up: first register a user with `POST /users`, and use that id. Otherwise the order is cancelled with the reason `UNKNOWN_USER`."
+      description: |-
+        Places an order, which is then processed asynchronously. Requests with the same idempotency key place at most one order. The example's `userId` is made up: first register a user with `POST /users`, and use that id. Otherwise the order is cancelled with the reason `UNKNOWN_USER`.
+
+        An order with a delivery address or a total of zero needs user-service at once. It returns 400 if the user is
+        unknown or erased, and 503 while user-service is unavailable.
+
+        A request with a known key returns the first order, even if the price list or the order's address has changed
+        since. Send it as you first did: another price, rate, charge, discount, locale or address returns 422. Names are
+        not compared.
       operationId: placeOrder
       parameters:
         - $ref: "#/components/parameters/Prefer"
@@ -1328,12 +1361,16 @@ paths:
   /orders/events:
     get:
       summary: "Lists the events of all services that follow a position, oldest first."
-      description: "Lists the events of all services that follow a position, oldest first. It returns what the live feed would send to the caller. Repeat the request with the returned position while `more` is true, even if a page is empty."
+      description: |-
+        Lists the events of all services that follow a position, oldest first. It returns what the live feed would send to the caller. Repeat the request with the returned position while `more` is true, even if a page is empty.
+
+        A page ends before its limit after 1 MB of events, or once up to 2,000 entries of the journal are read. It is
+        empty if none of those entries matches.
       operationId: eventPage
       parameters:
         - name: after
           in: query
-          description: "the position of the previous page, or the id of an event of the live feed. Omit it to begin with the oldest retained event"
+          description: "the position of the previous page, or the id of a server-sent event of the live feed, which is not the id of its CloudEvent. Omit it to begin with the oldest retained event"
           schema:
             type: string
         - name: types
@@ -1401,6 +1438,10 @@ paths:
   /orders/searches:
     get:
       summary: "Lists the audit log of searches: who searched, and which orders were returned."
+      description: |-
+        Lists the audit log of searches: who searched, and which orders were returned.
+
+        The log does not have the search text. Its entries are deleted after `orders.search-retention`.
       operationId: searches
       parameters:
         - $ref: "#/components/parameters/limit"
@@ -1440,6 +1481,11 @@ paths:
   /orders/waiting:
     get:
       summary: "Lists the orders that have been waiting longer than usual, grouped by cause, longest wait first."
+      description: |-
+        Lists the orders that have been waiting longer than usual, grouped by cause, longest wait first.
+
+        An open order is listed once it is older than `orders.usual-wait`. A cancelled order is listed if it
+        waits for its credit release or refund, and has not changed for that long.
       operationId: waitingOrders
       responses:
         "200":
@@ -1478,7 +1524,7 @@ paths:
   /orders/waiting/resend:
     post:
       summary: Resends the pending request of up to 500 orders that are waiting for the given cause.
-      description: Resends the pending request of up to 500 orders that are waiting for the given cause. Orders whose request was sent recently are skipped.
+      description: Resends the pending request of up to 500 orders that are waiting for the given cause. Orders that have changed within `orders.usual-wait` are skipped.
       operationId: resendRequests
       parameters:
         - name: cause
@@ -1581,7 +1627,11 @@ paths:
   /orders/{id}/address:
     get:
       summary: Returns the delivery address of an order.
-      description: Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+      description: |-
+        Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+
+        The response is 503 while user-service, which stores the addresses, is unavailable. If a restore has lost the
+        address, the response is 410 as after an erasure, and the address can be entered again.
       operationId: deliveryAddress
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1637,7 +1687,10 @@ paths:
         - Orders
     put:
       summary: "Replaces the delivery address of an order, or adds one, until the first shipment."
-      description: "Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the order's `deliveryCountry`, unless that is `ZZ`. Repeating the request has no further effect."
+      description: |-
+        Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the order's `deliveryCountry`, so an order with `ZZ` cannot get one. Repeating the request has no further effect.
+
+        A change publishes `order.address-changed.v1`, raises the order's `version` and sends no email.
       operationId: changeDeliveryAddress
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1665,7 +1718,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order has a shipment, or is fulfilled or cancelled."
+          description: "The order has a shipment or no country, or is fulfilled or cancelled."
           content:
             application/problem+json:
               schema:
@@ -1740,7 +1793,11 @@ paths:
   /orders/{id}/cancel:
     post:
       summary: Cancels a whole order.
-      description: "Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only until its `cancellableUntil`, and support and operators at any time."
+      description: |-
+        Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only until its `cancellableUntil`, and support and operators at any time.
+
+        The cancellation refunds all that remains of the payment, also for shipped units. The order keeps its
+        shipments, its returns and its `fulfilledAt`, and shipped units do not go back into stock.
       operationId: cancelOrder
       parameters:
         - $ref: "#/components/parameters/id"
@@ -1840,7 +1897,13 @@ paths:
   /orders/{id}/fulfill:
     post:
       summary: "Ships a confirmed order or some of its units, which ends the customer's right to cancel it."
-      description: "Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods only after this request has succeeded. With any field, it records a shipment, and the customer gets an email. Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs an idempotency key. Repeating a request has no further effect."
+      description: |-
+        Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods only after this request has succeeded. With any field, it records a shipment, and the customer gets an email. Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs an idempotency key. Repeating a request has no further effect.
+
+        A key belongs to one order, and never expires. A request with another key is never a repetition. Without a
+        key, a request that equals the last one returns 202 as long as the order is confirmed. An order can have 50
+        shipments, and a request without a body still ships the rest after that. While payment-service is unavailable, a
+        paid order cannot be shipped, and the response is 503.
       operationId: fulfillOrder
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -1956,10 +2019,26 @@ paths:
   /orders/{id}/returns:
     post:
       summary: "Returns shipped units of a confirmed order, or cancels open ones."
-      description: "Returns shipped units of a confirmed order, or cancels open ones. What was paid for them is refunded asynchronously, as far as it remains of the payment. The request needs an idempotency key, and repeating it has no further effect."
+      description: |-
+        Returns shipped units of a confirmed order, or cancels open ones. What was paid for them is refunded asynchronously, as far as it remains of the payment. The request needs an idempotency key, and repeating it has no further effect.
+
+        Shipping and fees are refunded only if their lines are named, and then in full and once. A tax line cannot be
+        named, because it is refunded with the lines that it covers. An amount that the provider cannot represent is
+        carried over to the next return, so returning every line refunds exactly the total.
+
+        A key belongs to one order, and never expires. An order can have 50 returns. If nothing was shipped, its last
+        open unit cannot be cancelled in this way: cancel the order instead.
       operationId: returnItems
       parameters:
-        - $ref: "#/components/parameters/Idempotency-Key"
+        - name: Idempotency-Key
+          in: header
+          description: "A key that the client chooses so that it can retry safely. A repeated request with the same key is executed only once and returns the same resource. A refund with an amount, a return and a shipment with items require it."
+          schema:
+            type: string
+            pattern: "^[!-~]{1,128}$"
+            examples:
+              - cart-4711
+          required: true
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -2023,7 +2102,10 @@ paths:
   /orders/{id}/shipments/{number}:
     put:
       summary: "Replaces the carrier, the tracking number and the tracking URL of a shipment."
-      description: "Replaces the carrier, the tracking number and the tracking URL of a shipment. The customer gets another email, unless the values are the same."
+      description: |-
+        Replaces the carrier, the tracking number and the tracking URL of a shipment. The customer gets another email, unless the values are the same.
+
+        A change publishes `order.shipment-corrected.v1`. The units of a shipment cannot be changed.
       operationId: correctShipment
       parameters:
         - $ref: "#/components/parameters/id"
@@ -2162,7 +2244,28 @@ paths:
   /payments/export:
     get:
       summary: "Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate."
-      description: "Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is streamed. If the export fails after it has begun, the connection is closed before the response is complete."
+      description: |-
+        Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is streamed. If the export fails after it has begun, the connection is closed before the response is complete.
+
+        The columns are `type`, `time`, `order_id`, `reference`, `country`,
+        `payment_id`, `provider_reference`, `status`, `currency`, `tax_rate`, `net`,
+        `tax` and `gross`. `provider_reference` is the provider's id of the payment, refund or dispute.
+        An order that a restore has lost has no reference, country or tax. The export needs order-service.
+
+        Sales come first, then refunds and repayments, and then chargebacks, each oldest first. A `sale` is
+        `CAPTURED`, even if its order was cancelled, and has the time at which the shop learned of the payment. A
+        `refund` is `PENDING` or `SUCCEEDED`, and has the time at which the shop requested it or
+        learned of it. A `repayment` is `REPAID`, and has the time at which the shop first requested the
+        refund, or recorded it. A `chargeback` is `LOST`, and has the time at which the shop learned that. It
+        leaves the file if the bank reverses its decision.
+
+        Refunds without a date are left out. Times are approximate for payments that were adopted after a restore, and
+        for payments and chargebacks from before the shop recorded such times. Near midnight, the provider can show
+        another day.
+
+        A reference that a spreadsheet would turn into a formula, a date or another number gets an apostrophe in
+        front, as does one that begins with an apostrophe. So does a formula after a semicolon or a vertical bar. Amounts
+        have a decimal point, so import the file with English number formats.
       operationId: exportPayments
       parameters:
         - name: from
@@ -2221,7 +2324,15 @@ paths:
   /payments/refunds:
     get:
       summary: "Lists refunds, including those of cancellations and those that were made at the provider."
-      description: "Lists refunds, including those of cancellations and those that were made at the provider. Refunds without a date come last, and belong to no range of days."
+      description: |-
+        Lists refunds, including those of cancellations and those that were made at the provider. Refunds without a date come last, and belong to no range of days.
+
+        To add up the money that went back through the provider, count `PENDING` and `SUCCEEDED`.
+        `ASKED` is not confirmed by the provider yet, but may exist there. `REPAID` was paid outside the
+        provider. `FAILED`, `REPLACED`, `WITHDRAWN` and `CANCELLED` moved no money. A status can
+        change after weeks. A lost dispute is not a refund.
+
+        The provider can show another day for a refund, so match its reports by `reference`.
       operationId: refunds
       parameters:
         - name: from
@@ -2343,7 +2454,7 @@ paths:
   /payments/{id}/method:
     put:
       summary: "Tries another payment method after one failed, or instead of completing an authentication."
-      description: "Tries another payment method after one failed, or instead of completing an authentication. A payment allows five attempts in total."
+      description: "Tries another payment method after one failed, or instead of completing an authentication. A payment allows five attempts in total, including the one with the order's method, and a declined method that is sent again counts as one. If the new method is unusable, the customer can still complete the earlier authentication. The order shows the method that paid. Link and bank debits need a mandate, so send them in a ConfirmationToken, or save them with a SetupIntent first."
       operationId: chooseMethod
       parameters:
         - $ref: "#/components/parameters/id"
@@ -2402,7 +2513,7 @@ paths:
   /payments/{id}/refunds:
     post:
       summary: Refunds all or part of a payment.
-      description: "Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is not cancelled, but it cannot be fulfilled while nothing remains of its payment."
+      description: "Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is not cancelled, but it cannot be fulfilled while nothing remains of its payment. The key of a partial refund cannot be used again without its amount. While the payment is UNRESOLVED, even a repeated request returns 409. Once a payment has 50 refunds of any status, only returns and the order's cancellation refund more."
       operationId: refundPayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -2516,7 +2627,7 @@ paths:
   /payments/{id}/retry:
     post:
       summary: Retries a payment that is UNRESOLVED or REFUND_FAILED.
-      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. If the reason is EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout if nothing remains of that payment. For a failed refund, a new refund is created."
+      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. With Stripe, a refund is sent only if Stripe does not have it. Stripe replays a 500 for 24 hours, so wait that long after the first one, which the log shows as `outcome unknown`. If the reason is EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout if nothing remains of that payment. For REFUND_FAILED, one new refund replaces all failed ones. If a dispute prevents it, it fails too, so retry once the dispute is won."
       operationId: retryPayment
       parameters:
         - $ref: "#/components/parameters/id"
@@ -2612,7 +2723,15 @@ paths:
         - Prices
     post:
       summary: Replaces all prices of the SKUs in the request.
-      description: Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change.
+      description: |-
+        Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change.
+
+        A price without a name or a tax rate inherits it from the SKU's stored prices in the same currency, preferring
+        those of the same period. In a new currency, it inherits only the name. To remove a name or a rate, delete the
+        SKU and add it again.
+
+        Changes apply to new orders at once. Only when the list gets its first price or loses its last can other
+        instances take a second to notice.
       operationId: setPrices
       requestBody:
         content:
@@ -2788,7 +2907,7 @@ paths:
   /registry/{name}:
     put:
       summary: "Registers an instance, or renews its lease."
-      description: "Registers an instance, or renews its lease. The gateway then forwards requests for the service's name as a path, and for every path below it, to the service."
+      description: "Registers an instance, or renews its lease. The gateway then forwards requests for the service's name as a path, and for every path below it, to the service. The lease expires after three missed renewals or after `messaging.registry.expiry`, whichever is longer. While the broker is unavailable, renewals return 503 and no lease expires. A proxy that passes the registration on must be trusted. If the gateways serve HTTPS, the instance must too, with a trusted certificate for the service's name or its address. The instance gets the `Authorization` header only on its own paths, and not below `/services`. Browsers run its scripts only if a routing rule forwards the request and the response has its own `Content-Security-Policy`."
       operationId: registerInstance
       parameters:
         - name: name
@@ -3150,7 +3269,7 @@ paths:
   /traces/{traceId}:
     get:
       summary: Returns the spans of one trace that the live instances still hold in memory.
-      description: "Returns the spans of one trace that the live instances still hold in memory. With `local=true`, only this instance's spans are returned. An unknown trace has no spans."
+      description: "Returns the spans of one trace that the live instances still hold in memory. With `local=true`, only this instance's spans are returned. An unknown trace has no spans. Instances that were registered over HTTP or discovered in Kubernetes are not asked. One that fails, is too slow or sends more than 10 MB is listed as missing."
       operationId: trace
       parameters:
         - $ref: "#/components/parameters/traceId"
@@ -3361,7 +3480,7 @@ paths:
         - Users
     delete:
       summary: Erases a user's personal data in all services.
-      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a refund or a dispute is open."
+      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is open, and get 503 if that cannot be checked. An order that they place during the check is not seen. Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero returns 400. Other open orders complete, but their notifications fail."
       operationId: eraseUser
       parameters:
         - $ref: "#/components/parameters/If-Match"
@@ -3481,7 +3600,11 @@ paths:
   /users/{id}/credit-limit:
     put:
       summary: Sets a user's credit limit.
-      description: Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no new ones. Orders that were placed without a limit do not count against it.
+      description: |-
+        Sets a user's credit limit. A limit below the reserved amount leaves existing reservations in place but allows no new ones. Orders that were placed without a limit do not count against it.
+
+        A limit of zero allows only free orders. The currency can change only while nothing is reserved, and the user
+        has no limit or one of zero.
       operationId: changeCreditLimit
       parameters:
         - $ref: "#/components/parameters/If-Match"
@@ -3610,7 +3733,10 @@ paths:
   /users/{id}/export:
     get:
       summary: Returns the shop's data about a customer.
-      description: "Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part."
+      description: |-
+        Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part.
+
+        An instance builds one export at a time. Another request waits for up to 10 seconds, and then gets 503.
       operationId: exportUser
       parameters:
         - $ref: "#/components/parameters/id"
@@ -3895,7 +4021,7 @@ components:
     Prefer:
       name: Prefer
       in: header
-      description: "With `wait=N`, the response is sent when the order is confirmed, is cancelled or waits for its customer or bank, or after at most N seconds. N counts up to 30. Check `status`, because the order can still be open."
+      description: "With `wait=N`, the response is sent when the order is confirmed, is cancelled or waits for its customer or bank, or after at most N seconds. N counts up to 30. Check `status`, because the order can still be open. Behind a gateway, the wait ends half a second before the timeout in `X-Envoy-Expected-Rq-Timeout-Ms`, which is after 9.5 seconds with Warren's own. If that gateway could retry the request on another instance, the wait ends after 2.5 seconds by default. An instance does not wait while it stops, or while 2,000 requests wait in it."
       schema:
         type: string
         examples:
@@ -4028,44 +4154,29 @@ components:
     Address:
       required:
         - name
-        - company
         - line1
-        - line2
-        - postalCode
         - city
-        - region
         - country
-        - phone
       type: object
       properties:
         name:
           type: string
         company:
-          type:
-            - string
-            - "null"
+          type: string
         line1:
           type: string
         line2:
-          type:
-            - string
-            - "null"
+          type: string
         postalCode:
-          type:
-            - string
-            - "null"
+          type: string
         city:
           type: string
         region:
-          type:
-            - string
-            - "null"
+          type: string
         country:
           type: string
         phone:
-          type:
-            - string
-            - "null"
+          type: string
     AddressRequest:
       required:
         - city
@@ -4300,7 +4411,7 @@ components:
           type: array
           description: "every delivery address, including those that were corrected"
           items:
-            type: object
+            $ref: "#/components/schemas/Address"
         notes:
           type: array
           description: support's notes; returned only to operators
@@ -4310,17 +4421,17 @@ components:
           type: array
           description: all of the customer's items of `GET /orders`
           items:
-            type: object
+            $ref: "#/components/schemas/OrderView"
         payments:
           type: array
           description: all of the customer's items of `GET /payments`
           items:
-            type: object
+            $ref: "#/components/schemas/PaymentSummary"
         notifications:
           type: array
           description: all of the customer's items of `GET /notifications`
           items:
-            type: object
+            $ref: "#/components/schemas/NotificationSummary"
       description: The shop's data about one customer.
     DeadLetter.Status:
       type: string
@@ -4354,6 +4465,7 @@ components:
           pattern: "^(?:[!-~]{1,255})$"
           type: string
         headers:
+          maxProperties: 1000
           type: object
           additionalProperties:
             type: string
@@ -4560,7 +4672,7 @@ components:
           summary: "412 of 415 would be handled; 3 would fail again: there is no such order"
     DeclineReason:
       type: string
-      description: "Why the last payment method failed. Every value is safe to show to the customer: a card that was reported as lost, stolen or fraudulent is just `DECLINED`."
+      description: "Why the last payment method failed. Every value is safe to show to the customer: a card that was reported as lost, stolen or fraudulent is just `DECLINED`. `INSUFFICIENT_FUNDS` includes an exceeded limit of the card. `INCORRECT_DETAILS` is a wrong number, expiry date, security code or postal code. After `PROCESSING_ERROR`, the same card may work. `METHOD_UNUSABLE` is a method that is unknown, used up, not enabled, saved for another user or without a mandate, or a card that does not support the purchase or currency."
       enum:
         - DECLINED
         - INSUFFICIENT_FUNDS
@@ -5091,6 +5203,7 @@ components:
           type: string
           description: "the destination country as an ISO 3166-1 alpha-2 code. If omitted, it is the country of the address, or else `ZZ` (unknown)"
         returnUrl:
+          maxLength: 2000
           type: string
           description: "the page to which the customer returns after authenticating the payment. It must be allowed by `orders.return-urls`, and it must not contain personal data; the shop's default if omitted"
         reference:
@@ -5158,8 +5271,9 @@ components:
         taxRate:
           $ref: "#/components/schemas/ExactRate"
         covers:
+          maxItems: 100
           type: array
-          description: "only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted"
+          description: "only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted. The tax is spread over these lines by their amounts. They must not include tax, and the rates that are added to one line must sum to less than 1"
           items:
             maximum: 100
             minimum: 1
@@ -5178,7 +5292,7 @@ components:
           maximum: 100
           minimum: 1
           type: integer
-          description: "the number of the line, from 1. If omitted, the discount is spread over all items"
+          description: "the number of the line, from 1. If omitted, the discount is spread over all items. That happens after the discounts for lines, in proportion to what remains of each item. Each share is rounded down, and the remaining cents go to the largest remainders"
           format: int32
       description: A discount for one line or for the whole order.
       additionalProperties: false
@@ -5204,11 +5318,11 @@ components:
           $ref: "#/components/schemas/ExactRate"
         overridePrice:
           type: boolean
-          description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true"
+          description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true. The item then needs no price in the list, but gets the list's name and rate if it has one"
         name:
           pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
           type: string
-          description: "the name of the article, unless the price list has one. A customer's token cannot set it"
+          description: "the name of the article. If omitted, it is the price list's. A customer's token cannot set it"
           minLength: 1
           maxLength: 200
       additionalProperties: false
@@ -5335,7 +5449,7 @@ components:
             $ref: "#/components/schemas/ChargeView"
         taxes:
           type: array
-          description: "net, tax and gross for each rate; omitted if no rate is known and no tax is added"
+          description: "net, tax and gross for each rate; omitted if no rate is known and no tax is added. Lines whose amount is zero are in no row. Several added taxes on one line have the sum of their rates, or no rate if one of them has none"
           items:
             $ref: "#/components/schemas/TaxAmount"
         shipments:
@@ -5837,7 +5951,7 @@ components:
         - paymentMethod: pm_card_visa
     PaymentStatus:
       type: string
-      description: The status of a payment.
+      description: "The status of a payment. It begins as CAPTURING, can wait for the customer (AWAITING_CUSTOMER) or a bank (SETTLING), and becomes CAPTURED or DECLINED. It stays SETTLING until the bank responds, even if its order is cancelled. A captured payment shows the first of these that applies: DISPUTED, REFUND_FAILED, REFUNDING (the provider has not answered), REFUND_PENDING (the bank has not), and REFUNDED if nothing remains. An UNRESOLVED payment needs an operator. TOMBSTONE marks an order that was cancelled before it requested a payment."
       enum:
         - TOMBSTONE
         - CAPTURING
@@ -6060,6 +6174,7 @@ components:
       type: object
       properties:
         prices:
+          maxItems: 2000
           type: array
           items:
             $ref: "#/components/schemas/PriceController.NewPrice"
@@ -6191,7 +6306,7 @@ components:
       properties:
         key:
           type: string
-          description: "the idempotency key of the refund, or its reference if it was created directly at the provider"
+          description: "the idempotency key of the refund, or its reference if it was created directly at the provider. The refund of a return has the key `refund-ORDER-return-NUMBER-ATTEMPT`. If that refund is withdrawn, or gets only a part because too little remains, the next attempt pays the rest as far as money remains or returns"
         amount:
           $ref: "#/components/schemas/Money"
         status:
@@ -6658,7 +6773,7 @@ components:
           minLength: 1
           type: string
           description: an absolute HTTP or HTTPS URL
-      description: The tracking data of a shipment. A field that is omitted is removed.
+      description: "The tracking data of a shipment. A field that is omitted is removed, but one must remain."
       additionalProperties: false
       examples:
         - carrier: DHL
