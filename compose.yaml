@@ -7,6 +7,10 @@
 # and Loki only when it starts, so restart those that were already running.
 # To upgrade, run "docker compose build" and "docker compose run --rm setup", and then start the system again.
 # The mount option z lets containers read files of the checkout under SELinux. Z would reserve them for one container.
+# To move a port, change its first number under "ports".
+# With a JDK, most commands also run on the host, as in ./warren demo --compose. They need the default ports.
+# deploy/docker/backup backs up this system, and deploy/docker/restore FOLDER restores it.
+# Debian's package docker-compose may lack the command "docker compose". Write docker-compose instead.
 
 x-service: &service
   restart: unless-stopped

@@ -10,6 +10,11 @@
     <name>Warren: Spring Boot versions</name>
     <description>Runs examples/spring-boot and the tests in src/ on each supported version of Spring Boot.</description>
 
+    <!--
+        An application's BOM can select older libraries than Warren is compiled against, so each series checks that
+        every method that Warren calls exists. The series between the oldest and the newest otherwise only start the
+        example and handle an event, except with -Dwarren.long=true.
+    -->
     <modules>
         <module>3.4</module>
         <module>3.5</module>

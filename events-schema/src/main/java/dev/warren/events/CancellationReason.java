@@ -3,6 +3,10 @@ package dev.warren.events;
 /**
  * Why an order was cancelled.
  *
+ * <p>A new reason needs no new event version. Add it to the schema of {@code order.cancelled.v1}, and word it in the
+ * emails, on the live page and in the example checkout. The previous release must still read the order's row, so
+ * order-service stores the nearest known reason, and refines it in another column.
+ *
  * @since 0.1.0
  */
 public enum CancellationReason {

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Suspends all threads while a transaction and a call are open, for longer than the usual lease and heartbeats. */
+/**
+ * Suspends all threads while a transaction and a call are open, for longer than the usual lease and heartbeats.
+ *
+ * <p>The suspension lasts 25 seconds, or 200 with {@code -Dwarren.long=true}.
+ */
 @Tag("slow")
 class BreakpointIT {
 

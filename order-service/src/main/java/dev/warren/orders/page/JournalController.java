@@ -28,7 +28,12 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Returns an order's events from the journal, as far as the live feed would give them to the caller. */
+/**
+ * Returns an order's events from the journal, as far as the live feed would give them to the caller.
+ *
+ * <p>The page gets the JSON of each step and the events of added services from here. Only the seconds around the
+ * order's known steps are read, so a later event of an added service can be missed.
+ */
 @Hidden
 @Controller("/page/api/orders/{id}/journal")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})

@@ -35,7 +35,8 @@ class SimulatedProviderController {
      *
      * @param declineRate the fraction of payments that are declined, 0 to 1
      * @param failureRate the fraction of calls that fail without any effect, 0 to 1
-     * @param latency the delay added to every call, such as 250ms or 2s
+     * @param latency the delay added to every call, such as 250ms or 2s. If it exceeds
+     *     {@code payments.provider.call-timeout}, every call times out
      * @param outage whether every call fails without any effect
      */
     @Introspected

@@ -218,7 +218,27 @@ public final class Warren {
     @Command(
             name = "test",
             description = "Run the code checks, the unit tests and the main integration tests. Other"
-                    + " options are passed to Maven.")
+                    + " options are passed to Maven.",
+            footer = {
+                "%nWithout an argument, the tests use any supported broker, which is downloaded if there is none. If"
+                        + " that fails, the integration tests are skipped. Property tests try fewer cases, and the"
+                        + " format check covers only the files that differ from the upstream branch. With NAME,"
+                        + " there is no format check, and a class name that occurs in several modules runs in each.",
+                "%nWith --all, the tests run on the newest tested RabbitMQ, and those with the tag broker-version"
+                        + " again on the oldest. With -Dwarren.long=true, all main integration tests are repeated"
+                        + " there. A missing broker is installed into ~/.cache/warren with micromamba or conda.",
+                "%nSlow tests also need rabbitmq-server, nginx, pgbouncer, psql, postfix, chromium, npm, gpg, pika"
+                        + " for Python, and pgbackrest with the PostgreSQL of Debian. For root, --all installs them"
+                        + " with apt-get, without starting a service or removing a package. On Debian and Ubuntu, it"
+                        + " unpacks promtool, amtool, caddy, kubectl and Compose v2 into ~/.cache/warren/programs"
+                        + " for any user. Compose needs micromamba or conda, and kubectl needs one of those or npm,"
+                        + " on x86-64.",
+                "%nMost tests share one PostgreSQL server without fsync or autovacuum, so measure with"
+                        + " -Dwarren.benchmark=true, which has both. A shared server that exits or is unusable for a"
+                        + " minute is replaced, unless it is in Docker or you started it. The data is in the folder"
+                        + " WARREN_TEST_DATA, or else in /dev/shm if that has 10 GB free. The time of each module"
+                        + " and class is in .warren/test-times.tsv."
+            })
     @SuppressWarnings("unused") // the script reads the options
     static final class TestCommand {
         @Parameters(
@@ -270,7 +290,16 @@ public final class Warren {
     @Command(
             name = "release",
             description = "Build and sign a release of the library: a Maven repository in a folder, and the bundle"
-                    + " for Maven Central. Uploads nothing. Requires GnuPG.")
+                    + " for Maven Central. Uploads nothing. Requires GnuPG.",
+            footer = {
+                "%nEach jar gets sources and Javadoc, and the parent POM a CycloneDX SBOM. The checkout keeps its"
+                        + " version. Without a terminal, put the passphrase of the key into MAVEN_GPG_PASSPHRASE.",
+                "%nBefore the first release, create an account at https://central.sonatype.com, and verify the"
+                        + " namespace dev.warren with a TXT record on the domain warren.dev. Create a key with gpg"
+                        + " --gen-key, and publish it with gpg --keyserver keyserver.ubuntu.com --send-keys KEY. Set"
+                        + " warren.repository in pom.xml to the URL of the source repository, and enable Renovate"
+                        + " for it."
+            })
     @SuppressWarnings("unused") // the script reads the options
     static final class ReleaseCommand {
         @Parameters(paramLabel = "VERSION", description = "The version of the release, such as 1.2.3 or 1.2.3-rc1.")

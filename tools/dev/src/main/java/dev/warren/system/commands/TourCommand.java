@@ -25,6 +25,13 @@ import picocli.CommandLine.Option;
         name = "tour",
         description = "Take a guided tour that causes failures in the running system and shows how it"
                 + " recovers. The live page offers the same tour.",
+        footer = {
+            "%nThe tour needs the simulated payment provider. It buys the first article of the price list, or else"
+                    + " book, so an approver such as stock must have that article. If you leave early, it ends its"
+                    + " outage and discards its dead letters.",
+            "%nOne step cancels the orders that wait for the provider. To see them reach their deadline instead,"
+                    + " first run ORDERS_PAYMENT_DEADLINE=30s ./warren up."
+        },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:all steps completed and the balances are correct",

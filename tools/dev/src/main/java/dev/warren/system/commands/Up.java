@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
         name = "up",
         description = "Start all components that are not running yet, and print their addresses. A running service is"
                 + " restarted if the environment changes one of its settings. The options --secure, --tls and --with,"
-                + " and the variable ORDERS_APPROVALS, stay with the data.")
+                + " and the variable ORDERS_APPROVALS, stay with the data.",
+        footer = UpHelp.FOOTER)
 public final class Up implements Callable<Integer> {
 
     @Option(

@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The short form of {@code ./warren chaos}: the schedule is always the same, except in a long run. */
+/**
+ * The short form of {@code ./warren chaos}: the schedule is always the same, except in a long run.
+ *
+ * <p>{@code -Dwarren.long=true} injects every kind of short fault. {@code -Pexamples} adds two services of other teams.
+ */
 @BesideTheSharedRig
 @Tag("slow")
 @ExtendWith(NeedsLocalNode.class)

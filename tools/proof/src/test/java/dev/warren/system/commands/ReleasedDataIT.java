@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Starts this version on the data of each released format: the folder {@code .warren} of a system whose services were
  * killed with orders in progress, and the messages that were in its queues.
+ *
+ * <p>A folder also holds the expected responses. {@code ./warren up} opens only the latest format, or every format with
+ * {@code -Dwarren.long=true}.
  */
 @NeedsNoSystem
 @Order(NeedsNoSystem.LATE)

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Instances of one service are killed, frozen and started while a gateway forwards requests to them. */
+/**
+ * Instances of one service are killed, frozen and started while a gateway forwards requests to them.
+ *
+ * <p>{@code -Dwarren.long=true} sends more traffic around each restart or fault.
+ */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 class ChurnIT {

@@ -13,7 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A broker of three nodes goes on with two. */
+/**
+ * A broker of three nodes goes on with two.
+ *
+ * <p>{@code -Dwarren.long=true} sends more traffic around each restart or fault.
+ */
 @BesideTheSharedRig
 @Tag("slow")
 @ExtendWith(NeedsLocalNode.class)

@@ -27,7 +27,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Many readers of the live feed, some through another edge, who come back by themselves when it breaks off. */
+/**
+ * Many readers of the live feed, some through another edge, who come back by themselves when it breaks off.
+ *
+ * <p>{@code -Dwarren.readers=1000} measures the CPU time of that many clients.
+ */
 @ExtendWith(SharedRig.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Tag("slow")

@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Orders travel the whole way, and go on when a part of the system is stopped. */
+/**
+ * Orders travel the whole way, and go on when a part of the system is stopped.
+ *
+ * <p>{@code -Dwarren.long=true} sends more traffic around each restart or fault.
+ */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.EARLY)
 @Tag("slow")

@@ -30,7 +30,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What was said is told again. */
+/**
+ * What was said is told again.
+ *
+ * <p>{@code -Dwarren.replayed-orders=100000 -Dtest.heap=4g} replays a day's events twice to every service.
+ */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 class ReplayIT {

@@ -25,7 +25,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** An idle period, some orders and the lists read no more rows from the shop's tables when they are full. */
+/**
+ * An idle period, some orders and the lists read no more rows from the shop's tables when they are full.
+ *
+ * <p>Each table has 10,000 rows, or 100,000 with {@code -Dwarren.long=true}.
+ */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.SECOND)
 @Tag("slow")

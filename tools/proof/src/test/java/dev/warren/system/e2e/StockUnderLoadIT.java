@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Four concurrent orders compete for each of {@code -Dwarren.units}, on two instances of stock and of order-service. */
+/**
+ * Four concurrent orders compete for each of {@code -Dwarren.units}, on two instances of stock and of order-service.
+ *
+ * <p>Run {@code ./warren test stock} first, which builds that service.
+ */
 @EnabledIfSystemProperty(named = "warren.units", matches = "\\d+")
 @Tag("slow")
 @ExtendWith(NeedsLocalNode.class)

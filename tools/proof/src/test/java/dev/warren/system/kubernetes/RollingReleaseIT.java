@@ -32,6 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * A release as Kubernetes does it, with processes for pods, which also rolls an event version back and out again. A client
  * that never retries sees no error, neither at the service itself nor through another service's gateway.
+ *
+ * <p>{@code -Dwarren.long=true} sends more traffic around each restart or fault.
  */
 @ExtendWith(SharedRig.class)
 @Tag("slow")

@@ -18,7 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted. */
+/**
+ * Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted.
+ *
+ * <p>Screenshots go to {@code target/screenshots}.
+ */
 final class Visit implements AutoCloseable {
 
     /** User-supplied text that {@link #isAccessible} would find if it became an element. */

@@ -18,7 +18,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Readers who leave without a word leave nothing behind, in the gateway or at the owner. */
+/**
+ * Readers who leave without a word leave nothing behind, in the gateway or at the owner.
+ *
+ * <p>For a long run, pass {@code -Dwarren.readers=1000 -Dwarren.churn=PT10M}.
+ */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 class ComingAndGoingIT {

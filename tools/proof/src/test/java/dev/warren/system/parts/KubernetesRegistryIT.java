@@ -27,7 +27,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against Kubernetes' own API server, with the one right that the manual names. The test writes the slices that a controller would; nobody calls their address. */
+/**
+ * Against Kubernetes' own API server, with the one right that the manual names. The test writes the slices that a
+ * controller would; nobody calls their address.
+ *
+ * <p>{@code -Dwarren.control-plane} names a folder with {@code kube-apiserver} and {@code etcd}.
+ */
 @ExtendWith(SharedRig.class)
 @EnabledIfSystemProperty(
         named = KubernetesRegistryIT.PROGRAMS,

@@ -31,6 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks the bundle of {@code ./warren release} against https://central.sonatype.org/publish/requirements.
+ *
+ * <p>With {@code -Dwarren.long=true}, the release compiles its own classes.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")

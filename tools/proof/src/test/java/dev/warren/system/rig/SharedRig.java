@@ -19,6 +19,13 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * others have done; whoever hurts it mends it, and leaves it with every instance running and nothing under way. What cannot be mended,
  * such as parked messages, is for the last ones, which say so by {@link org.junit.jupiter.api.Order}. Classes that are marked with
  * {@link BesideTheSharedRig} share a second one.
+ *
+ * <p>Few tests start another shop. The browser tests pause and reconfigure services. {@code ChaosIT} needs a shop
+ * without orders and with other settings. {@code RestoreIT} leaves lost orders and no journal. {@code ClusterIT} needs
+ * three broker nodes. {@code EncryptedIT} and {@code ReleasedDataIT} run {@code ./warren up} on their own data.
+ *
+ * <p>These tests run last, because their shops need all processors. The oldest broker is stopped before them, so they
+ * cannot have the tag {@code broker-version}.
  */
 public final class SharedRig implements ExecutionCondition, ParameterResolver, TestWatcher, AfterAllCallback {
 
