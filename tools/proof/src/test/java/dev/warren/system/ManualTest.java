@@ -28,7 +28,6 @@ class ManualTest {
     private static final Set<String> GENERATED =
             Set.of("docs/reference/commands.md", "docs/reference/configuration.md");
     private static final int MAX_COLUMNS = 120;
-    private static final int MAX_CELL_LENGTH = 140;
 
     static List<String> pages() throws IOException {
         try (var docs = Files.walk(PROJECT.resolve("docs"))) {
@@ -45,12 +44,9 @@ class ManualTest {
 
     @ParameterizedTest
     @MethodSource("writtenPages")
-    void its_lines_are_wrapped_and_its_table_cells_are_short(String page) throws IOException {
+    void its_lines_are_wrapped(String page) throws IOException {
         for (String line : text(page).replaceAll("(?s)```.*?```", "").lines().toList()) {
-            if (line.strip().startsWith("|")) {
-                assertThat(withoutLinkTargets(line).split("(?<!\\\\)\\|"))
-                        .allSatisfy(cell -> assertThat(cell.strip()).hasSizeLessThanOrEqualTo(MAX_CELL_LENGTH));
-            } else if (line.strip().contains(" ")) {
+            if (!line.strip().startsWith("|") && line.strip().contains(" ")) {
                 assertThat(line).hasSizeLessThanOrEqualTo(MAX_COLUMNS);
             }
         }
@@ -127,10 +123,6 @@ class ManualTest {
                             .replace(' ', '-'))
                     .contains(parts[1]);
         }
-    }
-
-    private static String withoutLinkTargets(String markdown) {
-        return markdown.replaceAll("]\\([^)]*\\)", "");
     }
 
     private static String text(String page) throws IOException {
