@@ -40,7 +40,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Run the README's Compose block
+      - name: Run the manual's Compose block
         run: .ci/readme-compose
       - if: failure()
         run: docker compose logs --tail 200

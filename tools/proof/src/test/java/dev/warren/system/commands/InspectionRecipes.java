@@ -32,7 +32,7 @@ record InspectionRecipes(ScratchProject project, Certificates certificates) {
                     .contains(database);
         }
 
-        String publish = recipe("id=$(")
+        String publish = recipe("replay-a-fixture.md", "id=$(")
                 .replace("http://127.0.0.1:15672", state().broker().managementUrl())
                 .replace("points.events", "notification-service.events");
         assertThat(run(publish)).contains("{\"routed\":true}");
@@ -45,16 +45,18 @@ record InspectionRecipes(ScratchProject project, Certificates certificates) {
         int port = URI.create(
                         state().database().urls().get(Service.ORDER.label()).substring("jdbc:".length()))
                 .getPort();
-        return run(recipe("db=orders").replace("db=orders", "db=" + database).replace("54329", String.valueOf(port))
-                + " -c '" + sql + "'");
+        String psql = recipe("run.md", "db=orders")
+                .replace("db=orders", "db=" + database)
+                .replace("54329", String.valueOf(port));
+        return run(psql + " -c '" + sql + "'");
     }
 
     private State state() {
         return StateFile.of(new Home(project.folder())).read();
     }
 
-    private static String recipe(String beginning) throws IOException {
-        String page = Files.readString(Path.of("../../docs/getting-started/inspect.md"));
+    private static String recipe(String file, String beginning) throws IOException {
+        String page = Files.readString(Path.of("../../docs/getting-started", file));
         int begin = page.indexOf(beginning);
         return page.substring(begin, page.indexOf("```", begin)).strip();
     }
