@@ -21,6 +21,7 @@
         <module>transaction-outbox</module>
         <module>spring-amqp</module>
         <module>warren-spring-boot</module>
+        <module>timings</module>
     </modules>
 
     <build>

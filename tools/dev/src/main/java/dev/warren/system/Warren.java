@@ -118,8 +118,8 @@ public final class Warren {
         if (!warren.getSubcommands().containsKey("bench")) {
             warren.getCommandSpec()
                     .usageMessage()
-                    .footer("%nThe commands bench, chaos, contest, crash-matrix and simulate are built on first"
-                            + " use. To see their options, run ./warren help COMMAND.");
+                    .footer("%nThe commands bench, chaos, contest, crash-matrix, simulate and timings are built on"
+                            + " first use. To see their options, run ./warren help COMMAND.");
         }
         warren.addSubcommand(new SiteCommand()).addSubcommand(new ReleaseCommand());
         warren.addSubcommand(new TestCommand()).addSubcommand(new Help());

@@ -1,0 +1,169 @@
+package dev.warren.system.timings;
+
+import dev.warren.local.DebianPackage;
+import dev.warren.local.LocalPostgres;
+import dev.warren.local.RabbitNode;
+import dev.warren.local.Together;
+import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.local.internal.system.Ports;
+import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LaunchSettings;
+import dev.warren.system.launcher.Service;
+import dev.warren.system.launcher.State;
+import dev.warren.system.launcher.StateFile;
+import dev.warren.system.launcher.StripePart;
+import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A shop with tokens, the fake Stripe server and SMTP. The commands know only a shop that {@code up} has started, so
+ * {@code up} starts this one, in a home of its own that links to the project's folders.
+ */
+final class IsolatedShop implements AutoCloseable {
+
+    /** One customer makes all calls, faster than the limits for one caller allow. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "EDGE_RATE_LIMIT_PER_SECOND", "100000",
+            "EDGE_RATE_LIMIT_BURST", "100000",
+            "EDGE_FEED_READERS_EACH", "2000");
+
+    final Path project;
+    final Home home;
+    final LocalPostgres postgres;
+    final RabbitNode broker;
+    final LibraryProgram library = new LibraryProgram(this);
+
+    /** Ends and deletes what an earlier run has left. */
+    IsolatedShop(Home real) throws IOException {
+        project = real.project();
+        home = new Home(real.local().resolve("timings"));
+        endServices();
+        RabbitNode.attach(home.broker()).ifPresent(RabbitNode::kill);
+        LocalPostgres.in(home.postgres(), real.programs()).stop();
+        Folders.delete(home.project());
+        Files.createDirectories(home.local());
+        try (Stream<Path> entries = Files.list(project)) {
+            for (Path entry : entries.filter(it -> !it.equals(real.local())).toList()) {
+                Files.createSymbolicLink(home.project().resolve(entry.getFileName()), entry);
+            }
+        }
+        postgres = LocalPostgres.in(home.postgres(), real.programs());
+        broker = RabbitNode.in(home.broker(), SystemTopology.VHOST);
+        // Its processes would outlive this JVM if it is interrupted.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "timings-at-exit"));
+    }
+
+    /** Blocks until the shop is ready. */
+    void start() throws IOException, InterruptedException {
+        // Otherwise up would take a broker that it finds on the usual port.
+        Together.run(Stream.of(
+                () -> broker.start(DebianPackage.requireBroker(line -> {})), () -> postgres.start(Ports.anyFree())));
+        // This selects the fake Stripe server. The option --stripe is refused once a server runs.
+        Files.createDirectories(new StripePart(home).folder());
+        // A recording for this home would replace the AOT caches of the project's own shop.
+        var up = Jvm.command(List.of(
+                "-Dwarren.home=" + home.project(),
+                "-Dwarren.no-aot-cache=true",
+                "-Dlogback.configurationFile=launcher-logback.xml",
+                "-XX:TieredStopAtLevel=1",
+                "-jar",
+                project.resolve("tools/dev/target/dev.jar").toString()));
+        up.addAll(List.of("up", "--secure", "--smtp-port", "" + Ports.anyFree()));
+        up.addAll(List.of("--mailbox-port", "" + Ports.anyFree(), "--port", "" + firstOfFreePorts()));
+        run(up, SETTINGS, Duration.ofMinutes(10));
+        // Some commands change data, so they must not reach the project's own shop.
+        if (!warren(List.of("status")).contains(state().url(Service.ORDER))) {
+            throw new LocalException("NOT_MEASURED", "./warren status does not show the shop in " + home.project());
+        }
+    }
+
+    private static int firstOfFreePorts() {
+        return IntStream.generate(Ports::anyFree)
+                .filter(first -> Service.ALL.stream().skip(1).allMatch(it -> Ports.anyFree() == first + it.place()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    State state() {
+        return StateFile.of(home).read();
+    }
+
+    void execute(String database, String sql) throws SQLException {
+        try (var connection = postgres.connectAsSuperuser(database);
+                var statement = connection.createStatement()) {
+            statement.execute("set statement_timeout = 0");
+            statement.execute(sql);
+        }
+    }
+
+    /** Runs the project's script, so that a command starts as it does for users, and returns its output. */
+    String warren(List<String> arguments) throws IOException, InterruptedException {
+        var words = new ArrayList<>(arguments);
+        words.addFirst(project.resolve("warren").toString());
+        // Unlike JAVA_TOOL_OPTIONS, this variable overrides the script's command line.
+        return run(
+                words,
+                Map.of("_JAVA_OPTIONS", "\"-Dwarren.home=%s\"".formatted(home.project())),
+                Duration.ofMinutes(3));
+    }
+
+    private String run(List<String> words, Map<String, String> variables, Duration limit)
+            throws IOException, InterruptedException {
+        Path output = home.local().resolve("command.out");
+        Path errors = home.local().resolve("command.err");
+        var command = process(words).redirectOutput(output.toFile()).redirectError(errors.toFile());
+        command.environment().putAll(variables);
+        Process process = command.start();
+        process.getOutputStream().close();
+        if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+            process.destroy();
+        }
+        if (process.waitFor() != 0) {
+            throw new LocalException(
+                    "COMMAND_FAILED",
+                    "%s exited with %s: %s%s"
+                            .formatted(words, process.exitValue(), Files.readString(errors), Files.readString(output)));
+        }
+        return Files.readString(output);
+    }
+
+    /** Leaves out the caller's settings, which can name real servers and accounts. */
+    static ProcessBuilder process(List<String> words) {
+        var process = new ProcessBuilder(words);
+        process.environment()
+                .keySet()
+                .removeAll(
+                        LaunchSettings.in(System.getenv(), Service.ALL).values().keySet());
+        return process;
+    }
+
+    private void endServices() {
+        State state = state();
+        state.services().values().forEach(run -> run.process().stop(Duration.ZERO));
+        if (state.startedMail() != null) {
+            state.mail().process().stop(Duration.ZERO);
+        }
+        new StripePart(home).running().ifPresent(it -> it.stop(Duration.ZERO));
+    }
+
+    /** Ends every process at once. The logs stay until the next run. */
+    @Override
+    public synchronized void close() {
+        library.close();
+        endServices();
+        broker.kill();
+        postgres.stopImmediately();
+    }
+}
