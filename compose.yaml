@@ -2,6 +2,8 @@
 # Passwords are generated at the first start and stored in the volume "secrets".
 # Put settings into the file .env. The files in deploy/docker/environment list those that each service receives.
 # Any other setting there stops the start, and "docker compose logs settings" shows the remedy.
+# The lists lack the addresses and passwords of the broker, the databases and the mail server, and the secret that signs
+# tokens, because this file sets those itself.
 # --profile scale adds a second instance of each service, and a load balancer for order-service on port 8090.
 # --profile observability adds Prometheus (9090), Grafana (3000), Jaeger (16686) and Loki. A service looks for Jaeger
 # and Loki only when it starts, so restart those that were already running.

@@ -65,6 +65,9 @@ public final class WarrenBuilder {
      * <p>Warren returns each connection without an open transaction, and with the auto-commit mode, isolation level,
      * read-only flag, schema and network timeout that it had. It cannot undo a {@code SET} statement. It closes a
      * connection on which a write fails because the server is read-only, so that the pool follows a failover.
+     * Behind PgBouncer, its {@code server_login_retry}, 15 seconds by default, adds to the time of a failover.
+     *
+     * <p>A thread holds a connection only for a transaction, or for up to 100 ms while its handler has a backlog.
      *
      * <p>If a statement has had no response for 12 seconds, Warren asks the server about its session. A slow statement
      * continues. A lost connection is closed, its session is ended, and Warren repeats its own work. Health only
@@ -112,6 +115,8 @@ public final class WarrenBuilder {
      *
      * <p>Warren needs {@code com.rabbitmq:amqp-client} 5.22.0 or newer, and 5.37.0 or newer for a factory with TLS. It
      * limits the heartbeat interval to 15 seconds, connecting to 10 seconds, and the wait for a reply to 30 seconds.
+     * A recovery, and the measurement of the journal's age every five minutes, each open a further connection while
+     * they read the journal.
      */
     public WarrenBuilder broker(ConnectionFactory broker) {
         return broker(broker, List.of(new Address(broker.getHost(), broker.getPort())));
@@ -191,6 +196,7 @@ public final class WarrenBuilder {
      *
      * <p>With dedicated threads, it has the queue {@code SERVICE.handler.EVENT.events}, where {@code EVENT} is the
      * event's name. For a sealed type, each permitted class counts as one handler, and these share only the rate limit.
+     * If it returns to the shared thread and you delete that queue, its waiting retries follow it.
      *
      * @throws IllegalArgumentException if the type already has an unnamed handler
      */
@@ -213,6 +219,10 @@ public final class WarrenBuilder {
      * ordered events no longer wait for its types, and it gets no more copies from a shared existing queue. To confirm
      * a removal earlier, stop the handler's instances and run
      * {@code update warren_instances set removed_before = now()}.
+     *
+     * <p>If you delete a handler's queue while its retries wait, they become dead letters once it counts as removed.
+     * Retries from before a move to another broker keep waiting instead, and the health detail {@code refused} reports
+     * them. Run an instance with that handler until they are done.
      *
      * @param name 1 to 120 ASCII letters, digits, dots, hyphens or underscores, beginning with a letter or digit
      * @throws IllegalArgumentException if the name is invalid or is already used for this event type
@@ -593,7 +603,8 @@ public final class WarrenBuilder {
      * Starts the service. Blocks until Warren's tables are created or up to date, and connects to the broker in the
      * background, after a check of its permissions that takes five seconds at most. It needs the broker only on the
      * first start with a handler for a new {@linkplain Event#ordered() ordered} event type. Use
-     * {@link Warren#awaitBroker} to wait until the service consumes.
+     * {@link Warren#awaitBroker} to wait until the service consumes. The start reads the delayed events in the outbox
+     * to find the recurring ones, so it takes longer if very many wait.
      *
      * <p>Consuming begins as this method returns, or just before in that first start. A handler that needs the result
      * should therefore {@linkplain HandlerBuilder#nonTransactionalWithWarren take it as a parameter}. A service that

@@ -78,6 +78,8 @@ public interface States<K, S, I> {
      * <p>It is also called after an operator's pause, which is refused if {@link #due} is implemented and this method
      * is not. Warren cannot see that through a {@link java.lang.reflect.Proxy}.
      *
+     * <p>Unlike the periodic work, this updates every open deadline, so its cost grows with their number.
+     *
      * @param by the length of the period
      */
     default void postpone(Connection transaction, Duration by) throws SQLException {}

@@ -26,6 +26,7 @@ public enum ReplyMatching {
     /**
      * Any event with the instance's key decides the step, including the final event of another saga, unless the handler
      * of another instance's command has published it. If the event arrives before the step, the command is not sent.
+     * A saga that ends as soon as it starts counts as the handler of its starting command.
      */
     FINAL_EVENTS_BY_KEY
 }

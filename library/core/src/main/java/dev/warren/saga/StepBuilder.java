@@ -210,7 +210,9 @@ public final class StepBuilder<T> {
      *
      * <ul>
      *   <li>An update is seen if both requests are the same, field by field. A request that is the whole data, or
-     *       contains a random id, the current time or a JDK object without {@code equals}, hides every update.
+     *       contains a random id, the current time or a JDK object without {@code equals}, hides every update. If the
+     *       step's own reply has changed what it would request, the update must also leave the request from before that
+     *       reply as it was.
      *   <li>The reply of another step is seen unless {@code equals} shows that it changes the request. If the request
      *       is the whole data or has no {@code equals}, the reply may only fill fields that were null.
      *   <li>The items of a list see a change only if it leaves all their requests as they were.

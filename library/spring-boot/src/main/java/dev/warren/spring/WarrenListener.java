@@ -66,6 +66,12 @@ public @interface WarrenListener {
      * broker deletes its messages with the connection, and its retries expire after an hour, so use a durable queue for
      * messages that you must not lose.
      *
+     * <p>RabbitMQ 4.3 and newer refuse a queue that has {@code x-queue-master-locator}, or is neither durable nor
+     * exclusive. Warren removes that argument from an {@code AnonymousQueue}. A refused queue stops only its own
+     * listener, but the service is not ready, and the health detail {@code broker} or {@code declarations} has the
+     * remedy. Spring AMQP first retries its declarations, so other new {@code Queue} and {@code Binding} beans are
+     * declared about 20 seconds late.
+     *
      * <p>The converter's mapping of {@code __TypeId__} also selects a class. A message that names another event class
      * of the application becomes a dead letter, unless that name is an alias of the listener's event. The headers lack
      * {@code amqp_receivedExchange}, and on a retry also {@code amqp_receivedUserId} and {@code amqp_expiration}. Wrap

@@ -175,7 +175,10 @@ public final class SmtpMailer implements NotificationChannel {
         };
     }
 
-    /** Takes no more mails, and waits a little for those under way; what is lost with them is sent again after the next start. */
+    /**
+     * Takes no more emails, and waits briefly for those being sent, to which the library's shutdown gives four seconds.
+     * Any instance later sends one that the server has not confirmed by then, so it can arrive twice.
+     */
     @PreDestroy
     void stop() throws InterruptedException {
         threads.shutdown();

@@ -121,7 +121,8 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
                             before == null ? null : before.notifications().get(it.id()), it))
                     .filter(it -> !it.after().equals(it.before()))
                     .toList();
-            // Of several in one batch nobody knows which the last step was about.
+            // If a batch changes several of a user's notifications, its trace context cannot be assigned to one of
+            // them. Their retries, and their attempts after a crash, then start new traces.
             String step = touched.size() == 1 ? change.step() : null;
             touched.forEach(it -> notifications.add(new Change<>(it.before(), it.after(), step)));
         }

@@ -103,6 +103,8 @@ class OrderController {
      * <p>A request with a known key returns the first order, even if the price list or the order's address has changed
      * since. Send it as you first did: another price, rate, charge, discount, locale or address returns 422. Names are
      * not compared.
+     *
+     * <p>While the shop's events are sent more slowly than they arise, the request is delayed by up to one second.
      */
     @Post
     @Idempotent

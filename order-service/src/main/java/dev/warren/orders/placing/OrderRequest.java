@@ -96,7 +96,7 @@ public record OrderRequest(
      *     A customer's token cannot set it
      * @param overridePrice whether {@code unitPrice} applies instead of the price list. It needs an operator's token,
      *     and is an unknown field unless {@code orders.price-overrides} is true. The item then needs no price in the
-     *     list, but gets the list's name and rate if it has one
+     *     list, but gets the list's name and rate if it has one. An unsecured shop returns 403
      * @param name the name of the article. If omitted, it is the price list's. A customer's token cannot set it
      */
     @Introspected

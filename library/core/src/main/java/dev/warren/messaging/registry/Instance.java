@@ -49,7 +49,10 @@ public record Instance(
     public enum State {
         /** Heartbeats arrive on time. */
         UP,
-        /** A heartbeat is overdue, but not yet for long enough to remove the instance from the registry. */
+        /**
+         * No heartbeat has arrived for 1.5 of the instance's intervals. It is removed after the registry's expiry time
+         * or three of its intervals, whichever is longer.
+         */
         SUSPECT
     }
 }

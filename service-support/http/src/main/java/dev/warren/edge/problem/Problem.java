@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type Always {@code about:blank}. Use {@code code} to identify the error.
  * @param code A stable error code for programs.
- * @param detail A description of the error and how to resolve it.
- * @param field The first invalid field, if any.
- * @param value The value of that field. Omitted for personal data.
+ * @param detail A description of the error and how to resolve it, cut off after 2,000 characters.
+ * @param field The first invalid field, if any. A long name is cut off.
+ * @param value The value of that field. Omitted for personal data, and cut off if it is long.
  * @param errors The invalid fields, if several were found. At most 20 are listed.
  * @param instance The request path.
  */

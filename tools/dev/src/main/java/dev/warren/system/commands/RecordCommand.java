@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "record",
         description = "Print all events of an order from the journal (the stream of published events), one"
-                + " structured-mode CloudEvent per line.")
+                + " structured-mode CloudEvent per line. order-service must be running.")
 public final class RecordCommand extends WritingCommand {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -52,6 +52,8 @@ import picocli.CommandLine.Parameters;
                     + " 2,000 wait in the queue at a time, and the command fails if the service does not take them"
                     + " within two minutes. Repeating a replay is safe, because the service skips the events that it"
                     + " has handled.",
+            "%nThe journal is read until its events are a minute later than --to. If an event has waited in an"
+                    + " outbox for longer, use a later --to.",
             "%nWith --missed, the events reach all handlers and sagas of the service, but none with its own"
                     + " queue gets events from before it was added. Events that became dead letters, and those of a"
                     + " dismissed gap, are sent again too. A service logs 'was missing the bindings' with a time that"

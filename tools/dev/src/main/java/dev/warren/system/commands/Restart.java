@@ -43,11 +43,17 @@ import picocli.CommandLine.Spec;
                     + " Code, or jdb -attach. A restart without the option ends debugging. To debug the start, put"
                     + " your own -agentlib:jdwp option with suspend=y into JAVA_TOOL_OPTIONS, and name the service. To"
                     + " step through the order saga, stop in OrderSaga.decide.",
+            "%nA debugger can replace the body of a method: use Reload Changed Classes in IntelliJ IDEA, Hot"
+                    + " Code Replace in VS Code, or redefine in jdb after you compile. A new method or field, or a"
+                    + " changed annotation, needs a restart.",
             "%nWith --ide, run the main class with the printed VM option, or with the printed vmArgs in VS"
                     + " Code. Micronaut needs annotation processing. The option overrides variables of your run"
                     + " configuration with those in .warren/ide, which include the service's passwords. The command"
                     + " status shows the service as OUTSIDE, and prints the lines that its service.yml lacks. Its log"
                     + " appears only in the IDE.",
+            "%nIn IntelliJ IDEA, the option goes under Modify options, Add VM options. For a service of the"
+                    + " shop, open the root pom.xml, and run a class such as dev.warren.orders.OrderService. Without"
+                    + " an IDE, pass the option to java before -jar.",
             "%nA service can stay at a breakpoint for 30 minutes without losing its connections or"
                     + " transactions. It keeps its database locks, so run only one instance. It leaves the registry"
                     + " until you resume it, and may then log warnings about stalled work. The steps of your own sagas"

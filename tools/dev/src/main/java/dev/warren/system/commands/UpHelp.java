@@ -22,6 +22,16 @@ final class UpHelp {
             install another broker. --tls and --cluster use only 5 or 6, and cannot be
             combined. Warren uses the broker's virtual host warren.
 
+            You cannot choose the version of a downloaded broker or of one in Docker. To
+            move to a newer one, let all orders finish and the queues empty, run
+            ./warren down, and name your own broker in WARREN_AMQP_URI. The journal and
+            the listeners are not moved, and each service reports a gap, which you
+            dismiss as in docs/operations/runbooks.md. Upgrade an installed broker with
+            its package, after a copy of .warren/broker.
+
+            If a node of --cluster stays partitioned, kill the process that its
+            broker.pid below .warren/broker names, and repeat the command.
+
             PostgreSQL 18 is included. To use a server of version 14 or newer instead,
             set a variable such as WARREN_JDBC_URL_ORDERS for each service. Run
             ./warren down before you change the broker or a database. The database and
