@@ -27,7 +27,7 @@ final class UpHelp {
             ./warren down, and name your own broker in WARREN_AMQP_URI. The journal and
             the listeners are not moved, and each service reports a gap, which you
             dismiss as in docs/operations/runbooks.md. Upgrade an installed broker with
-            its package, after a copy of .warren/broker.
+            its package, after you have copied .warren/broker.
 
             If a node of --cluster stays partitioned, kill the process that its
             broker.pid below .warren/broker names, and repeat the command.
