@@ -142,12 +142,16 @@ final class CatchUp implements AutoCloseable {
 
     private void readAll(IndexedScan scan) throws IOException, InterruptedException {
         for (Entry entry = scan.next(); entry != null && !isClosed; entry = scan.next()) {
-            FeedEvent event = isNew(entry) ? entry.event(selection).orElse(null) : null;
-            if (event != null) {
-                add(event);
-            }
-            moveTo(entry.position());
+            pass(entry.position(), isNew(entry) ? entry.event(selection).orElse(null) : null);
         }
+    }
+
+    /** @param event null if the reader does not get the entry at this position */
+    void pass(JournalPosition position, @Nullable FeedEvent event) throws InterruptedException {
+        if (event != null) {
+            add(event);
+        }
+        moveTo(position);
     }
 
     private IndexedScan scan(Connection broker, long start, long end) throws IOException {

@@ -280,7 +280,7 @@ final class FeedReader {
         long reached = from.reached();
         boolean arrived = window.covers(reached);
         long sent = reached;
-        FeedEvent next = null;
+        FeedEvent next;
         while (!chunk.isFull() && (next = from.poll()) != null) {
             chunk.add(next.block());
             if (next.mark().equals(Blocks.START)) {
@@ -291,7 +291,8 @@ final class FeedReader {
             sent = Math.max(sent, next.offset());
             wanted = next.mark();
         }
-        if (arrived && next == null) {
+        // Only a chunk with room shows that the queue is empty. A large event can keep it full between two steps.
+        if (arrived && !chunk.isFull()) {
             from.close();
             catchUp = null;
             continueFrom(sent, window);

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Test;
 /** What a reader costs, and for how long: without a connection and without a journal. */
 class FeedReaderTest {
 
+    private static final Selection EVERYTHING =
+            new Selection(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+
     private final Window window = new Window(250);
 
     @BeforeEach
@@ -76,14 +79,40 @@ class FeedReaderTest {
         assertThat(window.markUpTo(2)).isEqualTo(event(1, "{}").mark());
     }
 
+    @Test
+    void a_reader_that_catches_up_gets_the_events_that_wait_behind_a_large_one() throws InterruptedException {
+        JournalPosition last = event(1, "{}").mark();
+        var missed = List.of(event(2, "x".repeat(Feed.CHUNK_BYTES)), event(3, "{}"), event(4, "{}"));
+        var catchUp = new CatchUp(null, EVERYTHING, last, () -> {});
+        for (FeedEvent event : missed) {
+            catchUp.pass(event.mark(), event);
+        }
+        window.begin(4);
+        var reader = readerAfter(last, Duration.ofHours(1));
+        var received = new StringBuilder();
+        reader.flux().subscribe(chunk -> received.append(new String(chunk, StandardCharsets.UTF_8)));
+
+        for (int i = 0; i < 5; i++) {
+            reader.step(window, true, 0, (selection, from) -> Optional.of(catchUp));
+        }
+
+        assertThat(reader.isCatchingUp()).isFalse();
+        for (FeedEvent event : missed) {
+            assertThat(received.toString()).contains(new String(event.block(), StandardCharsets.UTF_8));
+        }
+    }
+
     /** Takes everything, and keeps nothing. */
     private static FeedReader reader(Duration lifetime) {
-        var everything = new Selection(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
-        var settings =
-                new FeedSettings(1, 1, 1 << 16, Duration.ofMinutes(1), Duration.ofHours(1), lifetime, Duration.ZERO);
-        var reader = new FeedReader(Caller.ANYBODY, everything, null, 0, false, Instant::now, settings, () -> {});
+        var reader = readerAfter(null, lifetime);
         reader.flux().subscribe();
         return reader;
+    }
+
+    private static FeedReader readerAfter(JournalPosition last, Duration lifetime) {
+        var settings =
+                new FeedSettings(1, 1, 1 << 16, Duration.ofMinutes(1), Duration.ofHours(1), lifetime, Duration.ZERO);
+        return new FeedReader(Caller.ANYBODY, EVERYTHING, last, 0, false, Instant::now, settings, () -> {});
     }
 
     private Optional<CutOff> step(FeedReader reader) {
