@@ -1,6 +1,7 @@
 package dev.warren.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.warren.local.Await;
 import dev.warren.local.internal.system.Command;
@@ -50,7 +51,8 @@ class QuickStartTest {
                     .isTrue();
         }
 
-        assertThat(run("up")).noneMatch(it -> it.contains("Archive"));
+        List<String> words = assertTimeoutPreemptively(Duration.ofSeconds(30), () -> run("up"));
+        assertThat(words).contains("up").noneMatch(it -> it.contains("Archive"));
 
         assertThat(Await.until(
                         Duration.ofSeconds(30),
@@ -58,9 +60,11 @@ class QuickStartTest {
                 .isTrue();
     }
 
+    /** Reads all output before it waits for the process, as scripts do. */
     private List<String> run(String command) {
+        String script = "output=$(sh \"$0\" \"$1\") && echo \"$output\"";
         return new Command(
-                        List.of("sh", folder.resolve("warren").toString(), command),
+                        List.of("sh", "-c", script, folder.resolve("warren").toString(), command),
                         Map.of("JAVA_HOME", folder.resolve("jdk").toString()))
                 .run()
                 .lines();
