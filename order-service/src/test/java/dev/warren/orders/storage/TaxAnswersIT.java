@@ -52,7 +52,7 @@ class TaxAnswersIT {
         assertThat(found.orders())
                 .containsExactly(new OfOrder(
                         ORDER.value(),
-                        null,
+                        "cart-1042",
                         "DE",
                         List.of(new TaxAmount(ExactRate.parse("0.19"), eur("24.37"), eur("4.63"), eur("29.00"))),
                         List.of(
