@@ -665,11 +665,11 @@ public final class WarrenBuilder {
 
     /**
      * Returns RabbitMQ definitions in JSON for an administrator to import. They contain the service's exchanges, queues
-     * and policies, and a broker user with the service's name and minimal permissions. The administrator must set that
-     * user's password. The virtual host must exist.
+     * and policies, and a broker user with the service's name and minimal permissions. The virtual host must exist.
      *
      * <p>Import them into the virtual host, because an import for the whole broker clears the user's password and
-     * resets its permissions. They change no other queue or policy.
+     * resets its permissions. Such an import ignores users, so the administrator creates the user with the listed
+     * permissions. The definitions change no other queue or policy.
      *
      * <p>Each quorum queue has the arguments {@code x-overflow=reject-publish} and {@code x-delivery-limit=1000000000}.
      * A policy with the queue's name and priority 0 repeats them for a queue that already exists without arguments.

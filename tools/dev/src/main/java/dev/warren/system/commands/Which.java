@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import java.util.List;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.launcher.Asking;
 import dev.warren.system.launcher.Containers;
@@ -33,17 +34,19 @@ final class Which {
     }
 
     LiveSystem live() {
-        if (!isCompose()) {
-            return Running.in(Home.here()).live();
-        }
+        return isCompose() ? containers(Service.ALL) : Running.in(Home.here()).live();
+    }
+
+    /** Waits only for the services that are needed, because an operator asks about orders while another is down. */
+    private LiveSystem containers(List<Service> needed) {
         Containers containers = Containers.here();
-        containers.awaitReady(starting -> command.commandLine()
+        containers.awaitReady(needed, starting -> command.commandLine()
                 .getErr()
                 .println("Waiting for " + String.join(", ", starting) + " to become ready"));
         LiveSystem system = containers.live();
         if (ToolsContainer.current().isPresent()) {
             // The token may come from a file or an issuer, and a check would report its refusal as missing data.
-            Asking.done(() -> system.edge(Service.ORDER.label()).get("/services"));
+            Asking.done(() -> system.edge(needed.getFirst().label()).get("/services"));
         }
         return system;
     }
@@ -60,7 +63,7 @@ final class Which {
 
     Edge edge(Service service) {
         return isCompose()
-                ? live().edge(service.label())
+                ? containers(List.of(service)).edge(service.label())
                 : Running.partlyIn(Home.here()).edge(service);
     }
 }

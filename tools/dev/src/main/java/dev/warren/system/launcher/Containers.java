@@ -60,26 +60,26 @@ public abstract class Containers {
     }
 
     /**
-     * Blocks until every service is ready, which can take a minute after its container has started.
+     * Blocks until these services are ready, which can take a minute after their containers have started.
      *
      * @param waitingFor receives the services that are not ready at first, if there are any
      * @throws LocalException {@code SERVICE_NOT_READY} after three minutes
      */
-    public void awaitReady(Consumer<List<String>> waitingFor) {
-        List<String> first = starting();
+    public void awaitReady(List<Service> services, Consumer<List<String>> waitingFor) {
+        List<String> first = starting(services);
         if (!first.isEmpty()) {
             waitingFor.accept(first);
         }
-        if (!Await.until(READY, () -> starting().isEmpty())) {
+        if (!Await.until(READY, () -> starting(services).isEmpty())) {
             throw new LocalException(
                     "SERVICE_NOT_READY",
                     "%s: not ready after %s s. For details, run %s with ps or logs."
-                            .formatted(String.join(", ", starting()), READY.toSeconds(), composeCommand()));
+                            .formatted(String.join(", ", starting(services)), READY.toSeconds(), composeCommand()));
         }
     }
 
-    private List<String> starting() {
-        return Service.ALL.stream()
+    private List<String> starting(List<Service> services) {
+        return services.stream()
                 .filter(service -> !edge(service).within(READINESS_TIMEOUT).isReady())
                 .map(Service::label)
                 .toList();

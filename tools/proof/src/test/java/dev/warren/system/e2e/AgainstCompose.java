@@ -90,7 +90,7 @@ class AgainstCompose extends Journeys {
         audit(placed);
         CONTAINERS.run("down");
         CONTAINERS.run("up", "-d", "--no-build");
-        CONTAINERS.awaitReady(starting -> {});
+        CONTAINERS.awaitReady(Service.ALL, starting -> {});
         audit(placed);
     }
 }
