@@ -89,6 +89,8 @@
  *
  * <p>Rates are computed only while the page is open. A queue's count omits the messages that other instances have
  * taken, and is unknown while the broker cannot be asked.
+ *
+ * <p>A count that ends in {@code +} is a lower bound, for example while new messages are being indexed.
  */
 @NullMarked
 package dev.warren.console;

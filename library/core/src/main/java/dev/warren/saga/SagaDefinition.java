@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If a step fails or times out, the steps that may have taken effect are compensated in reverse order. Only the reply
  * to its command decides a step, and a success that arrives after the compensation is compensated again.
  *
+ * <p>A saga ignores events that are marked as replayed. A function that throws while an instance starts fails
+ * {@code startSaga} or the starting event, and no instance is stored.
+ *
  * @param <T> the saga's data, usually a record; it should be immutable, and is stored as JSON of up to 1 MiB
  * @since 0.1.0
  */
@@ -286,6 +289,9 @@ public final class SagaDefinition<T> {
      * use gets no reply. A completed instance undoes nothing, even with {@link #cancelsOn}. The step that starts it
      * therefore needs {@code noCompensation()}, or a compensation that a handler or a further saga carries out. Warren
      * can check that only if both sagas are in one service.
+     *
+     * <p>If only another service carries out a compensation that also cancels this saga, give that step
+     * {@code compensatedOn}. With several starting classes, only the first event supplies the initial data.
      */
     public <E> SagaDefinition<T> startsOn(Class<E> event, Function<? super E, ? extends T> data) {
         return with(it -> it.starts.put(event, value -> data.apply(event.cast(value))));

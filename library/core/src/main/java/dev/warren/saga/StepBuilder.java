@@ -193,6 +193,8 @@ public final class StepBuilder<T> {
      * Sets how often the step is repeated after a timeout or an exception. By default, an event is published once, and
      * a call is retried twice, after 1 second each. An exception that is {@linkplain Retries#except excluded} is not
      * retried, but the call is still compensated.
+     *
+     * <p>A step that is refused after a retry is compensated too, because an earlier attempt may have taken effect.
      */
     public StepBuilder<T> retries(Retries retries) {
         this.retries = retries;

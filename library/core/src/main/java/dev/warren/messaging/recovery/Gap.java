@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A database that is new at each run, as in tests, can have {@code options=-c%20warren.disposable=on} in its JDBC
  * URL. It never holds its work, so never connect it to production's broker.
  *
+ * <p>Other instances follow the end of a hold within one interval. If an event must not count once a held event was
+ * due, compare their times in the handler.
+ *
  * @param id changes whenever the gap grows, so that a decision applies only to what the operator has seen
  * @param missingByHandler the events that are not handled, held, being retried or dead letters, by a name such as
  *     {@code billing} or {@code billing/mail}

@@ -81,6 +81,9 @@ public interface Recovery {
      * Like {@link #recover(RecoveryPeriod, String)}, for only some event types. After a restore, end the period of the
      * service's own types at the snapshot, because their later events describe undone work.
      *
+     * <p>The warning that events from after the backup describe lost work does not apply if the period ends at the
+     * snapshot.
+     *
      * @param types names as they were published, such as {@code order.placed.v1}; list each version
      * @throws IllegalArgumentException also if there is no type, or the period's handlers do not consume one of them
      */

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events that were published, or became due, from one time to another. Both times are included.
  *
+ * <p>All handlers without a name count as one handler, which has the service's name.
+ *
  * @param handler a name as in {@link Gap#missingByHandler}, or null for all handlers, sagas and deciders
  * @since 0.1.0
  */

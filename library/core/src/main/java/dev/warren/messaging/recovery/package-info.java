@@ -36,6 +36,7 @@
  *       {@code insert into warren_pauses values ('billing', 'HANDLER', 'alice', null, now())}. Delete that row when the
  *       other queues are empty, while the recovery still waits.
  *   <li>If an event type acts as a deadline, recover it last, in its own period.
+ *   <li>Ordered events can wait for an earlier one during the recovery. Skip that only if it is lost or undone.
  *   <li>A restore loses the retries of types that the journal does not keep. If the old database is readable, copy them
  *       as below, and do not ask their publishers for them. Treat them like the messages of a queue that you kept.
  * </ul>
@@ -65,6 +66,8 @@
  *       the effects of cancelled sagas and of undone events, and those of the events that they have caused.
  *   <li>If a recovered handler has scheduled a delayed event that you deleted, cancel the new event. Finish the work of
  *       a deleted event by hand only if its saga instance does not exist, and for each occurrence if it recurs.
+ *   <li>A delayed event that has started a saga through other events must be deleted too. The work of a deleted event
+ *       includes what other restored handlers would have done for it.
  *   <li>The seconds around the snapshot are uncertain, so compare the effects of the restored types there. If a result
  *       left out events whose work "seems undone", compare that whole period, and publish the missing ones again.
  *   <li>Other services have handled the undone events, and get new ones from the repeated work. Inform their owners.
@@ -103,6 +106,10 @@
  * <p>Before a planned move, and before you roll one back, stop the publishers and let the queues empty. After a loss,
  * compare the data from the start of each consumer's backlog. Skip the lost events that ordered events await. A saga
  * whose command or reply was lost compensates at its timeout, so compare it with its participants.
+ *
+ * <p>Include a consumer's own events and delayed events in that comparison. An event outside the journal misses a queue
+ * that is bound on the new broker after another consumer's. If an administrator declares the queues, import the
+ * definitions before the services connect.
  */
 @NullMarked
 package dev.warren.messaging.recovery;
