@@ -5,18 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.orders.RunningOrderService;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,6 +38,17 @@ class FeedCostIT {
 
     private static final String SENT = "notification.sent.v1";
     private static final String NOWHERE = "0-" + UUID.randomUUID();
+    private static final int FIRST_FRAGMENT = 0x01;
+    private static final String HANDSHAKE = """
+            GET /events/socket%s HTTP/1.1\r
+            Host: localhost\r
+            Connection: Upgrade\r
+            Upgrade: websocket\r
+            Sec-WebSocket-Version: 13\r
+            Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+            Sec-WebSocket-Extensions: permessage-deflate\r
+            \r
+            """;
 
     @AutoClose
     private final RunningOrderService service = RunningOrderService.start(Map.of("edge.feed.patience", "5m"));
@@ -65,21 +79,56 @@ class FeedCostIT {
     }
 
     @Test
+    void a_websocket_gets_a_large_event_in_small_frames_that_no_other_message_interrupts() throws Exception {
+        String order = UUID.randomUUID().toString();
+        String padding = "語".repeat(300_000);
+        try (Socket client = request(HANDSHAKE.formatted("?order=" + order))) {
+            var in = new DataInputStream(new BufferedInputStream(client.getInputStream()));
+            assertThat(head(in)).startsWith("HTTP/1.1 101");
+            assertThat(message(in)).contains("selected");
+            String id = publish(order, padding);
+            in.mark(1);
+            while (in.readUnsignedByte() != FIRST_FRAGMENT) {
+                in.reset();
+                message(in);
+                in.mark(1);
+            }
+            in.reset();
+
+            // A masked text frame with {}, which replaces the filter.
+            client.getOutputStream().write(HexFormat.of().parseHex("8182000000007b7d"));
+
+            JsonNode event = new ObjectMapper().readTree(message(in));
+            assertThat(event.get("id").asText()).endsWith(id);
+            assertThat(event.get("event").asText()).isEqualTo(SENT);
+            assertThat(event.at("/data/data/padding").asText()).isEqualTo(padding);
+            assertThat(message(in)).contains("selected");
+        }
+    }
+
+    private static String head(DataInputStream in) throws IOException {
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) in.readUnsignedByte());
+        }
+        return head.toString();
+    }
+
+    private static String message(DataInputStream in) throws IOException {
+        var message = new ByteArrayOutputStream();
+        for (boolean isLast = false; !isLast; ) {
+            isLast = in.readByte() < 0;
+            int length = in.readUnsignedByte();
+            assertThat(length).as("the code for a length of less than 64 KiB").isLessThan(127);
+            message.write(in.readNBytes(length == 126 ? in.readUnsignedShort() : length));
+        }
+        return message.toString(UTF_8);
+    }
+
+    @Test
     void a_websocket_gets_no_compressor_of_its_own() throws IOException {
-        try (Socket browser = request("""
-                GET /events/socket HTTP/1.1\r
-                Host: localhost\r
-                Connection: Upgrade\r
-                Upgrade: websocket\r
-                Sec-WebSocket-Version: 13\r
-                Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
-                Sec-WebSocket-Extensions: permessage-deflate\r
-                \r
-                """)) {
-            var response = new BufferedReader(new InputStreamReader(browser.getInputStream(), US_ASCII));
-            assertThat(String.join(
-                            "\n",
-                            response.lines().takeWhile(it -> !it.isEmpty()).toList()))
+        try (Socket browser = request(HANDSHAKE.formatted(""))) {
+            assertThat(head(new DataInputStream(browser.getInputStream())))
                     .startsWith("HTTP/1.1 101")
                     .doesNotContain("deflate");
         }

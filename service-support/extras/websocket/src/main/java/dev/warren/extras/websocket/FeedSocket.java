@@ -23,9 +23,10 @@ import io.micronaut.websocket.annotation.ServerWebSocket;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +34,6 @@ import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /** The feed is asked for more only when the socket has taken the last, so a slow reader is treated as it is over HTTP. */
 @ServerWebSocket(FeedSocket.PATH)
@@ -68,7 +67,7 @@ final class FeedSocket {
         CloseHandshake.addTo(connection);
         connection.config().setOption(ChannelOption.SO_SNDBUF, SlowClients.STREAM_SEND_BUFFER);
         var reader =
-                new Reader(session, callers.of(request).orElseThrow(), Schedulers.fromExecutor(connection.eventLoop()));
+                new Reader(session, callers.of(request).orElseThrow(), connection.eventLoop());
         session.put(READER, reader);
         reader.follow(() -> new FeedQuery(session.getRequestParameters().asMap(String.class, String.class)));
     }
@@ -87,12 +86,14 @@ final class FeedSocket {
 
         private final WebSocketSession session;
         private final Caller caller;
-        private final Scheduler eventLoop;
+        private final Executor eventLoop;
         private Disposable.Swap following = Disposables.swap();
         private @Nullable String reached;
+        private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
         private int messages;
+        private boolean isRefused;
 
-        Reader(WebSocketSession session, Caller caller, Scheduler eventLoop) {
+        Reader(WebSocketSession session, Caller caller, Executor eventLoop) {
             this.session = session;
             this.caller = caller;
             this.eventLoop = eventLoop;
@@ -103,6 +104,9 @@ final class FeedSocket {
         }
 
         synchronized void follow(Supplier<FeedQuery> parser) {
+            if (isRefused) {
+                return;
+            }
             stop();
             var subscription = Disposables.swap();
             following = subscription;
@@ -118,7 +122,7 @@ final class FeedSocket {
                 // Subscribes even if the filter was replaced since, because only that frees the reader at once.
                 feed.open(caller, query.selection(caller), query.position(reached), 0, /* positions= */ false)
                         .thenAccept(blocks -> subscription.update(blocks.startWith(Mono.just(SELECTED))
-                                .concatMap(chunk -> sendLater(chunk, subscription), 0)
+                                .concatMap(chunk -> Mono.fromFuture(inTurn(() -> send(chunk, subscription)), /* suppressCancel= */ true), 0)
                                 .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))))
                         .exceptionally(failure -> {
                             refuse(Objects.requireNonNullElse(failure.getCause(), failure));
@@ -141,18 +145,34 @@ final class FeedSocket {
             }
         }
 
-        /** On the feed's thread, it would queue a copy of a large event for every client before any is written. */
-        private Mono<?> sendLater(byte[] chunk, Disposable subscription) {
-            return Mono.fromFuture(() -> send(Frame.of(chunk), subscription)).subscribeOn(eventLoop);
+        /** No message may come between the fragments of another, even if the filter is replaced. */
+        private synchronized CompletableFuture<?> inTurn(Supplier<CompletableFuture<?>> write) {
+            written = written.thenComposeAsync(done -> write.get(), eventLoop);
+            return written;
         }
 
-        private synchronized CompletableFuture<?> send(List<Frame> frames, Disposable subscription) {
+        private synchronized CompletableFuture<?> send(byte[] chunk, Disposable subscription) {
             CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-            for (Frame frame : subscription.isDisposed() ? List.<Frame>of() : frames) {
+            if (subscription.isDisposed()) {
+                return last;
+            }
+            if (chunk.length > Feed.CHUNK_BYTES) {
+                var event = LargeEvent.of(chunk);
+                reached = event.head().id();
+                return event.fragments(json)
+                        .concatMap(fragment -> Mono.fromFuture(session.sendAsync(fragment)), 0)
+                        .then()
+                        .toFuture();
+            }
+            for (Frame frame : Frame.of(chunk)) {
                 reached = frame.id() == null ? reached : frame.id();
-                last = session.sendAsync(json.valueToTree(frame).toString());
+                last = send(frame);
             }
             return last;
+        }
+
+        private CompletableFuture<?> send(Frame frame) {
+            return session.sendAsync(json.valueToTree(frame).toString());
         }
 
         private void refuse(String code, String detail) {
@@ -160,8 +180,11 @@ final class FeedSocket {
                     .put("code", code)
                     .put("detail", detail)
                     .toString();
-            send(List.of(new Frame(null, "refused", why)), following);
-            session.close(CloseReason.POLICY_VIOLATION);
+            isRefused = true;
+            inTurn(() -> send(new Frame(null, "refused", why)))
+                    .copy()
+                    .orTimeout(CloseHandshake.TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .whenComplete((sent, failure) -> session.close(CloseReason.POLICY_VIOLATION));
         }
 
         private void broken(Throwable why) {

@@ -27,7 +27,7 @@ record Frame(
                 .toList();
     }
 
-    private static Frame of(String block) {
+    static Frame of(String block) {
         var fields = new HashMap<String, String>();
         block.lines().map(line -> line.split(": ", 2)).forEach(field -> fields.put(field[0], field[1]));
         return new Frame(fields.get("id"), fields.getOrDefault("event", "here"), fields.get("data"));
