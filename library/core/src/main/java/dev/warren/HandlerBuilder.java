@@ -196,6 +196,10 @@ public final class HandlerBuilder<E> {
      *
      * <p>The service stays ready meanwhile. While a transactional handler runs, its name is appended to
      * {@code application_name} in {@code pg_stat_activity}.
+     *
+     * <p>RabbitMQ's own {@code consumer_timeout} also counts the wait behind prefetched messages, so keep
+     * {@code messaging.prefetch} times the duration of a call below it. If it expires, Warren consumes again. A running
+     * call still commits, and the inbox skips the redelivery.
      */
     public HandlerBuilder<E> timeout(Duration timeout) {
         Settings.between("timeout", timeout, Duration.ofMillis(1), Duration.ofDays(1));

@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * It throws {@link NoSuchElementException} if there is no such instance, and {@link IllegalStateException} if it does
  * not apply to the instance's state.
  *
+ * <p>With a starter, inject this class as a bean. Its methods throw until Warren has started, and while it is disabled.
+ * If the instances of a service differ, repair a saga through one that has its definition.
+ *
  * @since 0.1.0
  */
 public final class Sagas {

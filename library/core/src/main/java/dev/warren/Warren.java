@@ -154,6 +154,9 @@ public final class Warren implements AutoCloseable {
     /**
      * Returns a builder for a service.
      *
+     * <p>To rename a service, let it empty its queues and stop it. The start under the new name then fails with the
+     * statement that transfers the tables. Messages in the old name's queues do not follow.
+     *
      * @param name the service's name, which must be the same in all its instances; its queue names begin with it
      */
     public static WarrenBuilder service(String name) {
@@ -447,7 +450,8 @@ public final class Warren implements AutoCloseable {
     /**
      * Stops the service and blocks until it has stopped. No new handler calls start. Running calls have
      * {@code messaging.handlers.shutdown-timeout} (default 10 seconds) to commit, and are then interrupted and rolled
-     * back. Unhandled messages return to their queues.
+     * back. Unhandled messages return to their queues. A request that is not answered within 2 seconds of the stop may
+     * be handled again.
      *
      * <p>While the broker is available, it then sends the committed events that are due, for up to 12 seconds. If some
      * remain, it logs their number; they stay in the outbox for another instance or the next start. It also logs the

@@ -83,6 +83,9 @@ public final class WarrenBuilder {
      * <p>If the pool's user changes, as with Vault, give all users one owner for the tables with
      * {@code alter role USER set role = OWNER}. Also grant them {@code pg_read_all_stats} and
      * {@code pg_signal_backend}, so that Warren can end a lost session.
+     *
+     * <p>Events work with any database encoding. A saga's data keeps its value too, but a saga cannot start with a key
+     * that has a character which the encoding lacks.
      */
     public WarrenBuilder database(DataSource database) {
         engineOptions.database = database;
@@ -219,6 +222,10 @@ public final class WarrenBuilder {
      * ordered events no longer wait for its types, and it gets no more copies from a shared existing queue. To confirm
      * a removal earlier, stop the handler's instances and run
      * {@code update warren_instances set removed_before = now()}.
+     *
+     * <p>A handler gets copies of a shared existing queue's messages only from the instances that have learned of it.
+     * If it may be absent for over ten minutes, give it {@linkplain HandlerBuilder#queues its own queue}. An unnamed
+     * handler that counts as removed gets no more events of a type that has named handlers.
      *
      * <p>If you delete a handler's queue while its retries wait, they become dead letters once it counts as removed.
      * Retries from before a move to another broker keep waiting instead, and the health detail {@code refused} reports
@@ -512,6 +519,9 @@ public final class WarrenBuilder {
      * {@code ZonedDateTime.of(date, time, zone)}, which moves a time that daylight saving skips, and takes the first of
      * a repeated one.
      *
+     * <p>If the database's clock is set back, the events are rescheduled as at a restart. A time that is published
+     * again has the same message id, so consumers skip it.
+     *
      * @param next returns the first scheduled time after the given time
      * @param event creates the event for a scheduled time
      */
@@ -552,7 +562,7 @@ public final class WarrenBuilder {
      * <p>The default mapper keeps the offset of a time, and the scale and up to 1,000 digits of a {@code BigDecimal}.
      * It writes a {@code ZonedDateTime} in RFC 3339, and the zone of one in a record in the additional property
      * {@code $zones}, so your own mapper must ignore unknown properties too. It reads a missing or null
-     * {@code Optional} as empty.
+     * {@code Optional} as empty. A map key, Protobuf and Jackson 3 keep only the offset of a {@code ZonedDateTime}.
      *
      * <p>With either mapper, a message becomes a dead letter if a number or a time would change, a primitive would get
      * null, a field's name differs only in case or separators, or no field is known. So does one that lacks a primitive
@@ -674,7 +684,8 @@ public final class WarrenBuilder {
      * <p>Each quorum queue has the arguments {@code x-overflow=reject-publish} and {@code x-delivery-limit=1000000000}.
      * A policy with the queue's name and priority 0 repeats them for a queue that already exists without arguments.
      * Such a queue can lose messages if another policy wins. Exclude it from that policy, or stop the service and its
-     * publishers, delete the empty queue, and import the definitions again.
+     * publishers, delete the empty queue, and import the definitions again. To find these queues, run
+     * {@code rabbitmqctl list_queues name arguments policy}.
      */
     public String definitions(String vhost) {
         return inspector.definitions(vhost);

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Describes the message that carries an event to a handler. Immutable.
  *
  * <p>An event that a handler publishes inherits the CloudEvents {@code correlationid} of this message, up to 255
- * characters, if it has none of its own. The AMQP property {@code correlation_id} is never inherited.
+ * characters, if it has none of its own. The AMQP property {@code correlation_id} is never inherited. Sagas and
+ * deciders pass the attribute on too, but not to an event that a timeout or the result of a call causes.
  *
  * @param id the same for every delivery, retry and redrive of the event, so it can serve as an idempotency key
  * @param type the event's name, such as {@code order.placed.v1}

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>The storage of sagas follows the rules of a decider. A non-transactional handler is called once for each attempt.
+ * An {@code Error} in a handler is a failed attempt too.
  *
  * @since 0.1.0
  */

@@ -24,6 +24,10 @@ import java.util.UUID;
  * calls a {@code @PreDestroy} method. An entity listener that the commit's flush calls, such as {@code @PostUpdate},
  * cannot publish.
  *
+ * <p>Publishing blocks on the database, so do not call it on an event loop. In a reactive filter, use
+ * {@code subscribeOn(Schedulers.boundedElastic())}. If it replaces a {@code @RabbitClient}, pass the values of that
+ * method's {@code @MessageHeader} parameters as headers.
+ *
  * @since 0.1.0
  */
 @Singleton

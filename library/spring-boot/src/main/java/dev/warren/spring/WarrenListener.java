@@ -16,6 +16,7 @@ import java.lang.annotation.Target;
  *
  * <p>The method's {@code @Transactional} attributes apply to that transaction, and an asynchronous result is awaited.
  * The application does not start if a declaration cannot be honoured, such as {@code @Async} or {@code REQUIRES_NEW}.
+ * With {@code readOnly}, a write or a {@code publish} fails the attempt.
  *
  * <p>Listeners share one thread unless they set {@link #concurrency}. Durations use the format of
  * {@code application.properties}, such as {@code 500ms}, and can be property placeholders.

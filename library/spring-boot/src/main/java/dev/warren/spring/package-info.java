@@ -42,6 +42,10 @@
  * {@code management.health.rabbit.enabled} is true. On Spring Boot 3 it is also on if your beans use Spring AMQP, and
  * Flyway stays off unless your application uses it. The starter works with lazy initialization, DevTools restarts and
  * AOT processing.
+ *
+ * <p>Warren has no equivalent of a default {@code @RabbitHandler} for unknown types. Pass the headers of a
+ * post-processor that you gave to {@code convertAndSend} to {@code publish} instead. For a body that is not JSON, keep
+ * the {@code @RabbitListener}, make it {@code @Transactional}, and publish an event from it.
  */
 @NullMarked
 package dev.warren.spring;

@@ -158,6 +158,7 @@ public final class Declaration {
         }
     }
 
+    /** A refused part is tried again at each check, so a new permission takes effect without a restart. */
     private void declareShared(Connection connection, Part part, boolean binds, List<String> created)
             throws IOException {
         Optional<String> before = problem(part);

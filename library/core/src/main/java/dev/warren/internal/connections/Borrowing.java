@@ -13,6 +13,9 @@ import javax.sql.DataSource;
 /**
  * Gives a deadline to a data source that connects or validates on the calling thread. It has none by default, and the
  * watchdog cannot close a connection that Warren has never seen. Interrupting a virtual thread closes its socket.
+ *
+ * <p>A data source is recognized by its class, so there is no deadline behind a wrapper or a transaction manager. The
+ * URL needs {@code loginTimeout} there.
  */
 final class Borrowing {
 

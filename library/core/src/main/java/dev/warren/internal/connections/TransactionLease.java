@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * privilege and works behind a pooler. While the process runs, the {@link ConnectionWatchdog} renews it with an empty
  * statement, so a slow handler keeps its transaction. A lock timeout in the other instances would not do: the locks
  * would stay, and every message that needs one of them would wait for hours.
+ *
+ * <p>Only an idle transaction ends. Those of a lost instance that wait for the same row therefore end one after
+ * another, and a session that is lost while it sends a statement keeps its locks.
  */
 public final class TransactionLease {
     private static final Logger log = LoggerFactory.getLogger(TransactionLease.class);
