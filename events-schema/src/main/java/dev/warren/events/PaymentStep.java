@@ -111,7 +111,12 @@ public sealed interface PaymentStep extends PaymentEvent {
         }
     }
 
-    /** The customer disputed {@code amount} with their bank. The shop's deadline to respond is {@code until}. */
+    /**
+     * The customer disputed {@code amount} with their bank. The shop's deadline to respond is {@code until}.
+     *
+     * <p>The event is published again if the amount or the deadline changes, or if the dispute is reopened. A consumer
+     * must therefore not add up the amounts.
+     */
     record PaymentDisputed(PaymentId paymentId, OrderId orderId, UserId userId, Money amount, Instant until)
             implements PaymentStep {
         public PaymentDisputed {

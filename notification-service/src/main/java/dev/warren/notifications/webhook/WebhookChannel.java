@@ -18,7 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Posts each notification with the words of its mail, and again under the same id when nobody can tell whether it arrived. Thread-safe. */
+/**
+ * Posts each notification with the text of its email, and posts it again if the outcome is unknown. Thread-safe.
+ *
+ * <p>A retry has the same {@code webhook-id}. A copy that staff resend is a new notification with its own ID, so the
+ * receiver does not skip it. The text can contain the delivery address. The body has no field for a phone number, so a
+ * receiver that sends SMS must look the number up.
+ */
 @Singleton
 @Primary
 @Requires(property = "notifications.webhook.url", pattern = "http.+")

@@ -16,7 +16,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses an entry of {@code types} that can match no new event, because its reader would miss events unnoticed. */
+/**
+ * Refuses an entry of {@code types} that can match no new event, because its reader would miss events unnoticed.
+ *
+ * <p>The types of an added service are known from the journal's bindings, so the service must be added before its
+ * events can be selected. While RabbitMQ's management API is unavailable, such an entry is accepted unchecked.
+ */
 @Singleton
 @NullMarked
 final class TypeFilterCheck implements SelectionCheck {

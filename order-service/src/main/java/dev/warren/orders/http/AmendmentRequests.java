@@ -81,6 +81,8 @@ record AmendmentRequests(
             if (changed == null) {
                 throw ProblemException.notFound("order", command.orderId());
             }
+            // A repeated request can be logged again, so the first line normally names the author. A crash after
+            // the commit loses the line.
             log.info("Staff action by {}: {} for order {}", caller.name(), action, command.orderId());
             return HttpResponse.accepted().body(views.withoutHold(changed, caller));
         });

@@ -164,7 +164,10 @@ public final class StripeApi {
         };
     }
 
-    /** Waits for its turn rather than be answered 429. */
+    /**
+     * Waits for its turn rather than be answered 429. Stripe allows an account 100 requests a second in live mode and
+     * 25 in test mode, and most endpoints 25 each. One limit of 25 for all endpoints stays within each of these.
+     */
     private static final class Paced extends HttpURLConnectionClient {
         private final Bucket turns;
 

@@ -138,7 +138,8 @@ public final class StripeProvider implements PaymentProvider {
         if (earlier.isEmpty()) {
             return new CaptureAnswer.Held(Hold.CAPTURE_UNKNOWN);
         }
-        // An intent whose id was lost is never confirmed.
+        // The request that got the 500 may still create an intent, so Stripe can show two for the order. An intent
+        // whose id was lost is never confirmed, so it charges nothing.
         return new Opened(StripeApi.write(key + "-" + UUID.randomUUID(), create).getId());
     }
 

@@ -7,6 +7,9 @@
  * connection broke. A client can ask for a shorter timeout with {@code X-Envoy-Expected-Rq-Timeout-Ms}, in which the
  * gateway passes the remaining time on.
  *
+ * <p>If only some instances of a service declare {@code checksTokens}, a secured gateway uses only those for the paths
+ * that would otherwise need an operator.
+ *
  * <p>Downloads, WebSockets over HTTP/1.1 and the uploads of a rule with {@code max-upload} are streamed, and may be
  * idle for five minutes. The timeout of such an upload begins after its last byte. A WebSocket or a streamed upload is
  * retried only if no connection was made. Other uploads are held in memory.
