@@ -8,6 +8,8 @@
 # --profile observability adds Prometheus (9090), Grafana (3000), Jaeger (16686) and Loki. A service looks for Jaeger
 # and Loki only when it starts, so restart those that were already running.
 # To upgrade, run "docker compose build" and "docker compose run --rm setup", and then start the system again.
+# To keep serving, replace the instances one at a time with "docker compose up -d --no-deps SERVICE", order-service
+# last. Prometheus loads the new alerting rules only when you restart it.
 # The mount option z lets containers read files of the checkout under SELinux. Z would reserve them for one container.
 # To move a port, change its first number under "ports".
 # With a JDK, most commands also run on the host, as in ./warren demo --compose. They need the default ports.
@@ -72,6 +74,8 @@ services:
 
   rabbitmq:
     # RabbitMQ cannot be downgraded. If a newer version wrote the volume, set WARREN_RABBITMQ_IMAGE to its image.
+    # Move up by one series at a time. First copy /var/lib/rabbitmq while the broker is stopped. Before and after each
+    # move, run: docker compose exec rabbitmq rabbitmqctl enable_feature_flag all
     image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
     hostname: rabbitmq
     # Docker's default can be as low as 1,024, and each connection and stream file takes one.

@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
  * Prepares connections for migrations, and leaves no state in their sessions. A session of its own has its time-outs
  * lifted until the connection is closed. Behind a pooler the session belongs to other clients too, so time-outs are
  * lifted only {@linkplain #liftTimeoutsInTransaction within transactions}.
+ *
+ * <p>The driver's property {@code queryTimeout} is not lifted, so it also limits each statement of a migration.
  */
 final class MigrationSessions {
 

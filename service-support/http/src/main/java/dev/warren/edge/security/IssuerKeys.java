@@ -74,7 +74,10 @@ final class IssuerKeys implements JWKSource<SecurityContext> {
             @Nullable Instant fetchedAt,
             @Nullable String failure) {}
 
-    /** Keeps forged tokens from flooding the issuer. It uses nanoTime, because the clock can be set back. */
+    /**
+     * Keeps forged tokens from flooding the issuer. They can still use up these fetches, and so delay the acceptance of
+     * a new key. It uses nanoTime, because the clock can be set back.
+     */
     private final Bucket fetches = Bucket.builder()
             .addLimit(limit -> limit.capacity(5).refillGreedy(1, Duration.ofSeconds(2)))
             .withNanosecondPrecision()

@@ -10,6 +10,13 @@
  * <p>Of several roles, the first of these applies: operator, support, customer, listener and registrant (together),
  * reader, warehouse. The last four get 403 on every route outside their role, even on one that needs no token.
  *
+ * <h2>Trust between services</h2>
+ *
+ * Every broker user that can write to the exchange {@code registry} counts as a service, including the administrators.
+ * An address that it announces receives requests with their tokens. That includes an operator's token, which
+ * {@code GET /traces/{traceId}} sends to each instance that asks for one. Keep such tokens short-lived, and let the
+ * services connect only to each other and their dependencies.
+ *
  * <h2>TLS</h2>
  *
  * A service that serves HTTPS calls other services only over HTTPS. It accepts a certificate whose subject alternative

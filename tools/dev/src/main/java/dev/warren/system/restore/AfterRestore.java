@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prepares restored databases and the broker for the start of the services. It checks everything before its first
  * change, and can be repeated until a service has started. For one run.
+ *
+ * <p>It dismisses only the gaps of restored services. An added service that the backup lacks can therefore hold its
+ * work until an operator runs {@code gaps dismiss}.
  */
 public final class AfterRestore {
 
