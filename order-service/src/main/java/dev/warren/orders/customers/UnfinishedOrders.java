@@ -13,6 +13,7 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Replies to {@code order.open.v1} with the orders that keep a customer from erasing their account. Thread-safe. */
@@ -36,9 +37,9 @@ public final class UnfinishedOrders {
     public Search.Hits of(UserLookup user) throws SQLException {
         var own = OrderFilter.ALL.ofUsers(List.of(user.userId().value()));
         // Read first, so that an order that is confirmed between the two queries is not missed by both.
-        List<Order> unsettled = orders.page(own.unsettled(), Optional.empty(), Search.MOST_HITS + 1);
-        return new Search.Hits(Stream.concat(unsettled.stream(), toShip(own).stream())
-                .map(it -> it.id().value())
+        List<UUID> unsettled = orders.newestIds(own.unsettled(), Optional.empty(), Search.MOST_HITS + 1);
+        return new Search.Hits(Stream.concat(
+                        unsettled.stream(), toShip(own).stream().map(it -> it.id().value()))
                 .distinct()
                 .limit(Search.MOST_HITS + 1)
                 .toList());
@@ -47,6 +48,6 @@ public final class UnfinishedOrders {
     /** Returns orders that still need their address. An order with a shipping hold does not. */
     private List<Order> toShip(OrderFilter own) throws SQLException {
         var which = own.in(Phase.CONFIRMED).fulfilled(false).where("address_id is not null");
-        return holds.get().withoutHeld((below, limit) -> orders.page(which, below, limit), FIRST_TO_SHIP);
+        return holds.get().withoutHeld((below, limit) -> orders.page(which, below, limit), FIRST_TO_SHIP).items();
     }
 }

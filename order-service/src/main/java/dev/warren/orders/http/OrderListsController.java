@@ -148,8 +148,8 @@ class OrderListsController {
         OrderFilter filter = reference == null ? which : which.withReference(reference);
         if (q == null) {
             ShippingHolds.Source source = (below, limit) -> orders.page(filter, below, limit);
-            var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit() + 1);
-            return view(Page.of(rows, page, it -> it.id().value()), isToShip, caller);
+            var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit());
+            return view(rows, isToShip, caller);
         }
         if (!caller.isStaff()) {
             throw new ProblemException(

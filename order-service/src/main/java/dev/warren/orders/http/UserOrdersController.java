@@ -1,7 +1,6 @@
 package dev.warren.orders.http;
 
 import dev.warren.edge.cbor.Accept;
-import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
@@ -57,8 +56,8 @@ class UserOrdersController {
         }
         Format format = Accept.format(http);
         var customer = customers.find(user, format);
-        var rows = orders.page(OrderFilter.ALL.ofUsers(List.of(user.value())), page.after(), page.limit() + 1);
-        var found = views.of(Page.of(rows, page, it -> it.id().value()), caller);
+        var rows = orders.page(OrderFilter.ALL.ofUsers(List.of(user.value())), page.after(), page.limit());
+        var found = views.of(rows, caller);
         var answer = switch (customer.join()) {
             case Known known -> UserOrders.of(known.user(), found);
             case Unknown unknown -> throw unknown(user);

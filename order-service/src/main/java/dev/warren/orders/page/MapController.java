@@ -185,10 +185,6 @@ class MapController {
             throws SQLException {
         Days days = Days.between(from, to, Days.zone(zone));
         OrderFilter which = stage.narrow(OrderFilter.ownedBy(caller.only())).between(days.first(), days.end());
-        return Page.of(
-                        orders.page(which, page.after(), page.limit() + 1),
-                        page,
-                        it -> it.id().value())
-                .map(Line::of);
+        return orders.page(which, page.after(), page.limit()).map(Line::of);
     }
 }

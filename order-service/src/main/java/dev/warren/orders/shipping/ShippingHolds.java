@@ -1,5 +1,6 @@
 package dev.warren.orders.shipping;
 
+import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
@@ -49,7 +50,7 @@ public final class ShippingHolds {
 
     /** Reads orders, newest first. */
     public interface Source {
-        List<Order> page(Optional<UUID> below, int limit) throws SQLException;
+        Page<Order> page(Optional<UUID> below, int limit) throws SQLException;
     }
 
     /** Returns the holds of these orders, which are {@code UNKNOWN} if payment-service does not reply quickly. */
@@ -89,21 +90,24 @@ public final class ShippingHolds {
     }
 
     /**
-     * Reads past the held orders until it has more orders than the page takes, or all of them.
+     * Reads past the held orders until the page is full, by count or by size, or no orders remain.
      *
      * @throws UnavailableException if payment-service does not reply
      */
-    public List<Order> withoutHeld(Source source, PageRequest page) throws SQLException {
+    public Page<Order> withoutHeld(Source source, PageRequest page) throws SQLException {
         var found = new ArrayList<Order>();
         Optional<UUID> below = page.after();
         int limit = page.limit() + 1;
         while (true) {
-            List<Order> read = source.page(below, limit);
-            found.addAll(withoutHeld(read));
-            if (found.size() > page.limit() || read.size() < limit) {
-                return found;
+            Page<Order> read = source.page(below, limit);
+            found.addAll(withoutHeld(read.items()));
+            if (found.size() > page.limit() || read.nextCursor() == null) {
+                return Page.of(found, page, it -> it.id().value());
             }
-            below = Optional.of(read.getLast().id().value());
+            if (read.items().size() < limit && !found.isEmpty()) {
+                return new Page<>(found, read.nextCursor());
+            }
+            below = Optional.of(read.items().getLast().id().value());
             limit = Math.min(2 * limit, PaymentHolds.MOST_ORDERS);
         }
     }

@@ -1,5 +1,6 @@
 package dev.warren.orders.storage;
 
+import dev.warren.edge.paging.Page;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.database.Sql;
@@ -29,6 +30,19 @@ public final class Orders {
             where (minor, code) = (
                 select total_minor, currency from orders where (total_minor, currency) >= (minor, code)
                 order by total_minor, currency limit 1)""";
+
+    /** An order can be a thousand times as large as a usual one, and a page needs several times its size in the heap. */
+    private static final int PAGE_BYTES = 1_000_000;
+
+    /** PostgreSQL knows the length of a long text without reading it. */
+    private static final String PAGE = """
+            select %s, next_id is not null as has_next from (
+                select *, sum(bytes) over newer - bytes as bytes_before, lead(id) over newer as next_id from (
+                    select *, octet_length(items) + coalesce(octet_length(placed), 0)
+                        + coalesce(octet_length(details), 0) + coalesce(octet_length(history), 0) as bytes
+                    from orders where %s order by id desc limit %s) as newest
+                window newer as (order by id desc)) as sized
+            where bytes_before < %s order by id desc limit %s""";
 
     /** Where the first page begins. */
     public static final UUID ABOVE_ALL = new UUID(-1, -1);
@@ -64,12 +78,33 @@ public final class Orders {
                 which.values().toArray());
     }
 
-    /** @param below the last id of the page before, if any */
-    public List<Order> page(OrderFilter filter, Optional<UUID> below, int limit) throws SQLException {
-        Condition newest = newest(filter.between(null, below.orElse(null)), limit);
-        return OrderRows.TABLE.select(
+    /**
+     * Returns the newest orders. The page ends before the limit once it has 1 MB of stored data.
+     *
+     * @param below the last id of the page before, if any
+     */
+    public Page<Order> page(OrderFilter filter, Optional<UUID> below, int limit) throws SQLException {
+        Condition newest = newest(filter.between(null, below.orElse(null)), limit + 1);
+        List<Listed> rows = Sql.select(
                 database,
-                newest.sql() + " order by id desc limit " + limit,
+                PAGE.formatted(OrderRows.TABLE.names(), newest.sql(), limit + 1, PAGE_BYTES, limit),
+                row -> new Listed(OrderRows.read(row), row.flag("has_next")),
+                newest.values().toArray());
+        List<Order> orders = rows.stream().map(Listed::order).toList();
+        return !rows.isEmpty() && rows.getLast().hasNext()
+                ? Page.withMore(orders, it -> it.id().value())
+                : Page.all(orders);
+    }
+
+    private record Listed(Order order, boolean hasNext) {}
+
+    /** Like {@link #page}, but returns only the ids, and never ends early. */
+    public List<UUID> newestIds(OrderFilter filter, Optional<UUID> below, int limit) throws SQLException {
+        Condition newest = newest(filter.between(null, below.orElse(null)), limit);
+        return Sql.select(
+                database,
+                "select id from orders where %s order by id desc limit %s".formatted(newest.sql(), limit),
+                row -> row.id("id"),
                 newest.values().toArray());
     }
 

@@ -1,5 +1,6 @@
 package dev.warren.orders.storage;
 
+import dev.warren.edge.paging.Page;
 import dev.warren.events.OrderLine;
 import dev.warren.events.OrderLines;
 import dev.warren.events.OrderTaxes;
@@ -15,24 +16,35 @@ import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import javax.sql.DataSource;
 import org.joda.money.Money;
 
 /** Replies to {@code order.taxes.v1}. Blocks on the database. Thread-safe. */
 @Singleton
 public final class TaxAnswers {
 
-    private final DataSource database;
+    private final Orders orders;
 
-    TaxAnswers(DataSource database) {
-        this.database = database;
+    TaxAnswers(Orders orders) {
+        this.orders = orders;
     }
 
+    /** Reads page by page, so that only a few large orders are in the heap at once. */
     public OrderTaxes.Found of(OrderTaxes question) throws SQLException {
-        List<Order> orders = OrderRows.TABLE.select(database, "id = any(?)", Sql.ids(question.orderIds()));
-        return new OrderTaxes.Found(orders.stream().map(TaxAnswers::ofOrder).toList());
+        var asked = OrderFilter.ALL.among(Condition.of("id = any(?)", Sql.ids(question.orderIds())));
+        var answers = new ArrayList<OfOrder>();
+        Optional<UUID> below = Optional.empty();
+        while (true) {
+            Page<Order> page = orders.page(asked, below, OrderTaxes.MOST_ORDERS);
+            page.items().forEach(it -> answers.add(ofOrder(it)));
+            if (page.nextCursor() == null) {
+                return new OrderTaxes.Found(answers);
+            }
+            below = Optional.of(page.items().getLast().id().value());
+        }
     }
 
     static OfOrder ofOrder(Order order) {

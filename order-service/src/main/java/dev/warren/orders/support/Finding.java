@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +64,8 @@ public final class Finding {
      */
     public Page<Order> find(String text, ZoneId zone, OrderFilter filter, PageRequest page, Caller caller)
             throws SQLException {
-        List<Order> referenced = referenced(text, filter, page);
-        var byReference = new Matches(
-                "OrderReference", Page.of(referenced, page, it -> it.id().value()));
+        var byReference = new Matches("OrderReference", read(referenced(text, filter, page), page));
+        List<Order> referenced = byReference.page().items();
         List<Clue> clues;
         try {
             clues = Clue.of(text);
@@ -82,19 +80,23 @@ public final class Finding {
         if (others.page().items().isEmpty() && !referenced.isEmpty()) {
             return audit(byReference, caller);
         }
-        return audit(page.after().isEmpty() ? others.filledWith(referenced, page.limit()) : others, caller);
+        boolean isOnlyPage = page.after().isEmpty() && others.page().nextCursor() == null;
+        return audit(isOnlyPage ? others.filledWith(referenced, page.limit()) : others, caller);
     }
 
     /** People write the reference 10042 as #10042. */
-    private List<Order> referenced(String text, OrderFilter filter, PageRequest page) throws SQLException {
-        var found = new ArrayList<Order>();
+    private List<UUID> referenced(String text, OrderFilter filter, PageRequest page) throws SQLException {
+        var found = new ArrayList<UUID>();
         for (String reference : new HashSet<>(List.of(text, text.strip().replaceFirst("^# ?", "")))) {
             if (reference.matches(ApprovalEvent.REFERENCE)) {
-                found.addAll(orders.page(filter.withReference(reference), page.after(), page.limit() + 1));
+                found.addAll(newest(filter.withReference(reference), page));
             }
         }
-        found.sort(Comparator.comparing((Order it) -> it.id().toString()).reversed());
         return found;
+    }
+
+    private Page<Order> read(List<UUID> ids, PageRequest page) throws SQLException {
+        return ids.isEmpty() ? Page.all(List.of()) : orders.page(among(ids, OrderFilter.ALL), page.after(), page.limit());
     }
 
     /** @param kind the first meaning of the text that has matches, for the audit log */
@@ -141,11 +143,7 @@ public final class Finding {
         if (failure != null && (ids.isEmpty() || likeliest instanceof Clue.Person)) {
             throw failure;
         }
-        var shown = Page.of(
-                orders.page(among(ids, OrderFilter.ALL), page.after(), page.limit() + 1),
-                page,
-                it -> it.id().value());
-        return new Matches(matched.getClass().getSimpleName(), shown);
+        return new Matches(matched.getClass().getSimpleName(), read(ids, page));
     }
 
     /** Returns the users that a text can mean. If it is an id, that need not be a user's. */
@@ -170,9 +168,7 @@ public final class Finding {
     }
 
     private List<UUID> newest(OrderFilter filter, PageRequest page) throws SQLException {
-        return orders.page(filter, page.after(), page.limit() + 1).stream()
-                .map(it -> it.id().value())
-                .toList();
+        return orders.newestIds(filter, page.after(), page.limit() + 1);
     }
 
     private OrderFilter withId(UUID id, OrderFilter filter) throws SQLException {
@@ -185,7 +181,7 @@ public final class Finding {
         if (!known.isEmpty()) {
             return among(known, filter);
         }
-        return orders.page(OrderFilter.ALL.ofUsers(List.of(id)), Optional.empty(), 1)
+        return orders.newestIds(OrderFilter.ALL.ofUsers(List.of(id)), Optional.empty(), 1)
                         .isEmpty()
                 ? among(ask("payment-service", Catalogue.PAYMENT_SEARCH, id.toString()), filter)
                 : filter.ofUsers(List.of(id));

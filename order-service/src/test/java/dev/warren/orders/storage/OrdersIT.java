@@ -43,7 +43,7 @@ class OrdersIT {
                 coalesce(substring(phase from 'PLACED|CREDIT_RESERVED|CONFIRMED'), 'CANCELLED') status;
             analyze orders""";
 
-    private static final int LIMIT = 3;
+    private static final int LIMIT = 2;
 
     /** A part of a filter, and the same in plain SQL. */
     private record Part(String sql, UnaryOperator<OrderFilter> narrow) {
@@ -99,7 +99,7 @@ class OrdersIT {
                     row -> row.id("id"));
             long before = rowsRead();
 
-            assertThat(orders.page(part.narrow().apply(OrderFilter.ALL), Optional.empty(), LIMIT))
+            assertThat(orders.page(part.narrow().apply(OrderFilter.ALL), Optional.empty(), LIMIT).items())
                     .as(part.sql())
                     .map(it -> it.id().value())
                     .isEqualTo(expected);

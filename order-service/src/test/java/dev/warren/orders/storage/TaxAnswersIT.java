@@ -16,7 +16,9 @@ import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,7 @@ class TaxAnswersIT {
             OrderRows.TABLE.save(connection, List.of(new Change<>(null, order)));
         }
 
-        var found = new TaxAnswers(DATABASE).of(new OrderTaxes(List.of(ORDER.value(), UUID.randomUUID())));
+        var found = new TaxAnswers(new Orders(DATABASE)).of(new OrderTaxes(List.of(ORDER.value(), UUID.randomUUID())));
 
         assertThat(found.orders())
                 .containsExactly(new OfOrder(
@@ -58,6 +60,31 @@ class TaxAnswersIT {
                         List.of(
                                 new OfReturn(1, List.of(eur("9.66"), eur("0")), List.of(eur("1.54"))),
                                 new OfReturn(2, List.of(eur("9.67"), eur("4.90")), List.of(eur("1.55"))))));
+    }
+
+    @Test
+    void a_page_ends_early_after_large_orders_and_the_answer_still_has_them_all() throws SQLException {
+        DATABASE.executeAsOwner("""
+                insert into orders (id, user_id, total_minor, status, items, currency, payment_method, placed_at,
+                    sequence, updated_at)
+                select lpad(to_hex(n), 32, '0')::uuid, lpad('1', 32, '0')::uuid, 100, 'CONFIRMED',
+                    rpad('[{"sku":"TEA","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"}}]', 600000),
+                    'EUR', 'pm_card_visa', now(), 3, now()
+                from generate_series(1, 4) n""");
+        List<UUID> ids = LongStream.of(4, 3, 2, 1).mapToObj(n -> new UUID(0, n)).toList();
+        var orders = new Orders(DATABASE);
+        var own = OrderFilter.ALL.ofUsers(List.of(new UUID(0, 1)));
+
+        var first = orders.page(own, Optional.empty(), 200);
+        var second = orders.page(own, Optional.of(ids.get(1)), 200);
+
+        assertThat(first.map(it -> it.id().value()).items()).isEqualTo(ids.subList(0, 2));
+        assertThat(first.nextCursor()).isNotNull();
+        assertThat(second.map(it -> it.id().value()).items()).isEqualTo(ids.subList(2, 4));
+        assertThat(second.nextCursor()).isNull();
+        assertThat(new TaxAnswers(orders).of(new OrderTaxes(ids)).orders())
+                .map(OfOrder::orderId)
+                .isEqualTo(ids);
     }
 
     private static Money eur(String amount) {

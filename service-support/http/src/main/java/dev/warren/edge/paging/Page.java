@@ -43,7 +43,11 @@ public record Page<T>(List<T> items, @Nullable String nextCursor) {
         if (rowsOneMoreThanLimit.size() <= request.limit()) {
             return all(rowsOneMoreThanLimit);
         }
-        List<T> items = rowsOneMoreThanLimit.subList(0, request.limit());
+        return withMore(rowsOneMoreThanLimit.subList(0, request.limit()), id);
+    }
+
+    /** Makes a page that is not the last one. It needs at least one item. */
+    public static <T> Page<T> withMore(List<T> items, Function<T, UUID> id) {
         return new Page<>(items, Cursors.of(id.apply(items.getLast())));
     }
 }
