@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Amendments {
 
+    private static final int MOST_ENTRIES = 300;
+
     private Amendments() {}
 
     public static Decision<Order, Void> decide(Order order, Amendment command, Instant now) {
@@ -69,6 +71,24 @@ public final class Amendments {
                     "ORDER_CHANGED",
                     "order %s has version %s, not %s. Read it again, and check that the request is still needed"
                             .formatted(order.id(), version, expectedVersion));
+        }
+    }
+
+    /**
+     * Bounds the size of an order. Entries that take all remaining units of their lines are exempt, so that every order
+     * can be shipped and returned completely. A line can have only three of those after the limit.
+     *
+     * @throws Rejection if a request that leaves some units would exceed the limit
+     */
+    static void requireRoom(Order order, int entries, boolean takesAllUnits) {
+        History history = order.history();
+        int total = entries
+                + history.shipments().stream().mapToInt(it -> it.items().size()).sum()
+                + history.returns().stream().mapToInt(it -> it.items().size()).sum();
+        if (total > MOST_ENTRIES && !takesAllUnits) {
+            throw Rejection.conflict(("the shipments and returns of order %s would have %s entries in items, but the"
+                            + " limit is %s. Send all remaining units of each line that the request names")
+                    .formatted(order.id(), total, MOST_ENTRIES));
         }
     }
 

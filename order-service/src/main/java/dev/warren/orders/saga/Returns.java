@@ -39,6 +39,9 @@ final class Returns {
                     "order %s has reached the limit of %s returns. Refund an amount of its payment, or cancel the order"
                             .formatted(order.id(), MOST_RETURNS));
         }
+        List<LineCount> counts = LineCount.of(order);
+        Amendments.requireRoom(
+                order, items.size(), items.stream().allMatch(it -> takesAllUnits(it, counts.get(it.line() - 1))));
         Money before =
                 worth(order, earlier.stream().flatMap(it -> it.items().stream()).toList());
         var added = new Return(
@@ -67,6 +70,10 @@ final class Returns {
         Money amount = OrderLines.paid(lines, units.number(), before + units.quantity())
                 .minus(OrderLines.paid(lines, units.number(), before));
         return new ReturnedUnits(units.number(), units.line().sku(), units.quantity(), shipped, amount);
+    }
+
+    private static boolean takesAllUnits(ReturnedUnits units, LineCount count) {
+        return units.quantity() == (units.shipped() ? count.shipped() - count.returned() : count.open());
     }
 
     /** Returned units still count as shipped here. Otherwise a return that is entered twice would cancel open units. */

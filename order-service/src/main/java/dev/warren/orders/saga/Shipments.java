@@ -26,14 +26,18 @@ final class Shipments {
             return Decision.ignore();
         }
         Amendments.requireConfirmed(order, command.expectedVersion(), "be shipped");
-        List<ShippedUnits> items =
-                select(order, command).stream().map(Shipments::shipped).toList();
+        List<SelectedUnits> selected = select(order, command);
+        List<ShippedUnits> items = selected.stream().map(Shipments::shipped).toList();
         int number = order.history().shipments().size() + 1;
         if (number > MOST_SHIPMENTS) {
             throw Rejection.conflict(
                     "order %s has reached the limit of %s shipments. To ship the rest, fulfill it without a body"
                             .formatted(order.id(), MOST_SHIPMENTS));
         }
+        Amendments.requireRoom(
+                order,
+                items.size(),
+                selected.stream().allMatch(it -> it.quantity() == it.count().open()));
         var shipment = new Shipment(number, Amendments.nextSequence(order), now, items, command.tracking(), 0, request);
         return Amendments.append(order, order.history().with(shipment), now, it -> Events.shipped(it, shipment));
     }

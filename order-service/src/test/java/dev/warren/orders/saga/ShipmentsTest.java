@@ -24,6 +24,7 @@ import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.Ship;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
 
@@ -194,6 +195,27 @@ class ShipmentsTest {
 
         assertThat(large.ship(line(1, 1))).startsWith("CONFLICT: ").contains("limit of 50 shipments");
         assertThat(large.submit(new FulfillOrder(ORDER))).isEqualTo("OrderFulfilled");
+    }
+
+    @Test
+    void an_order_at_the_limit_of_entries_can_still_be_shipped_and_returned_completely() {
+        var large = DrivenOrder.confirmed(IntStream.range(0, 100)
+                .mapToObj(i -> goods("SKU-" + i, 5, "EUR 1.00"))
+                .toList());
+        for (int i = 0; i < 3; i++) {
+            assertThat(large.ship(ofEachLine(1))).isEqualTo("OrderShipped");
+        }
+
+        assertThat(large.ship(line(1, 1))).startsWith("CONFLICT: ").contains("301 entries", "limit is 300");
+        assertThat(large.takeBack(true, false, line(1, 1))).contains("limit is 300");
+
+        assertThat(large.ship(ofEachLine(2))).isEqualTo("OrderShipped OrderFulfilled");
+        large.takeBack(true, false, ofEachLine(5));
+        assertThat(LineCount.of(large.state)).containsOnly(new LineCount(5, 5, 0, 5));
+    }
+
+    private static OrderInput.Units[] ofEachLine(int quantity) {
+        return IntStream.rangeClosed(1, 100).mapToObj(it -> line(it, quantity)).toArray(OrderInput.Units[]::new);
     }
 
     /** A changed formula would answer the retry of a stored request with 422. */
