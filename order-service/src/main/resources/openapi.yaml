@@ -3480,7 +3480,7 @@ paths:
         - Users
     delete:
       summary: Erases a user's personal data in all services.
-      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is open, and get 503 if that cannot be checked. An order that they place during the check is not seen. Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero returns 400. Other open orders complete, but their notifications fail."
+      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is open, and get 503 if that cannot be checked. Credit that is reserved during the check gives 409 too. Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero returns 400. Other open orders complete, but their notifications fail."
       operationId: eraseUser
       parameters:
         - $ref: "#/components/parameters/If-Match"

@@ -57,12 +57,21 @@ public final class OpenOrders {
             open.add("These orders have an open payment, refund or dispute: %s.".formatted(names(payments)));
         }
         if (!open.isEmpty()) {
-            throw new ProblemException(
-                    HttpStatus.CONFLICT,
-                    "OPEN_ORDERS",
-                    "User %s cannot be erased yet. %s Try again when nothing is open, or ask the shop to erase the user"
-                            .formatted(user, String.join(" ", open)));
+            throw refusal(user, String.join(" ", open));
         }
+    }
+
+    /** Returns the refusal for a user who has an order that {@link #requireNone} may not have seen. */
+    public static ProblemException placedMeanwhile(UserId user) {
+        return refusal(user, "An order was placed during this request.");
+    }
+
+    private static ProblemException refusal(UserId user, String reason) {
+        return new ProblemException(
+                HttpStatus.CONFLICT,
+                "OPEN_ORDERS",
+                "User %s cannot be erased yet. %s Try again when nothing is open, or ask the shop to erase the user"
+                        .formatted(user, reason));
     }
 
     private CompletableFuture<Hits> ask(RequestType<UserLookup, Hits> type, UserId user) {

@@ -45,7 +45,7 @@ final class UserChanges {
         return switch (command) {
             case ChangeProfile it -> change(account, user, user.profile().with(it.name(), it.email()), now);
             case ChangeCreditLimit it -> change(account, user, it, now);
-            case EraseUser it -> erase(account, user, now);
+            case EraseUser it -> erase(account, user, it, now);
         };
     }
 
@@ -79,7 +79,11 @@ final class UserChanges {
         return new CreditLimitChanged(user.id(), credit.limitOrZero(), credit.limit() == null ? Boolean.TRUE : null);
     }
 
-    private static Decision<Account, Void> erase(Account account, User user, Instant now) {
+    private static Decision<Account, Void> erase(Account account, User user, EraseUser command, Instant now) {
+        var checked = command.checkedOrders();
+        if (checked != null && !checked.containsAll(account.reservations().keySet())) {
+            return Decision.ignore();
+        }
         var next = user.erased();
         return become(account.with(next)).publish(new UserErased(user.id()), next.sequence(), now);
     }

@@ -4,6 +4,7 @@ import dev.warren.edge.caching.IfMatch;
 import dev.warren.edge.idempotency.IdempotencyKey;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import java.util.Set;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,18 @@ public sealed interface UserInput {
     /** @param creditLimit null to remove the limit */
     record ChangeCreditLimit(UserId userId, @Nullable Money creditLimit, IfMatch ifMatch) implements ChangeUser {}
 
-    /** Their personal data goes; the account stays, so that its books still balance. */
-    record EraseUser(UserId userId, IfMatch ifMatch) implements ChangeUser {}
+    /**
+     * Their personal data goes; the account stays, so that its books still balance.
+     *
+     * @param checkedOrders the user's newest orders before the check for open ones. The command has no effect if the
+     *     account has another order. Null to erase in any case
+     */
+    record EraseUser(UserId userId, IfMatch ifMatch, @Nullable Set<OrderId> checkedOrders) implements ChangeUser {
+
+        public EraseUser(UserId userId, IfMatch ifMatch) {
+            this(userId, ifMatch, null);
+        }
+    }
 
     /** Something happened to an order of the user. */
     sealed interface OrderInput extends UserInput {

@@ -13,6 +13,7 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
+import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Commands;
 import dev.warren.users.OpenOrders;
@@ -47,6 +48,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -164,7 +166,7 @@ class UserController {
     /**
      * Erases a user's personal data in all services. The account remains without personal data. Repeating the request
      * has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is
-     * open, and get 503 if that cannot be checked. An order that they place during the check is not seen.
+     * open, and get 503 if that cannot be checked. Credit that is reserved during the check gives 409 too.
      * Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order
      * whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero
      * returns 400. Other open orders complete, but their notifications fail.
@@ -182,14 +184,19 @@ class UserController {
     @ExecuteOn(TaskExecutors.BLOCKING)
     CompletionStage<HttpResponse<?>> eraseUser(HttpRequest<?> http, Caller caller, String id) throws SQLException {
         UserId userId = userId(id, caller);
-        var command = new EraseUser(userId, IfMatch.of(http));
+        IfMatch ifMatch = IfMatch.of(http);
+        Set<OrderId> checkedOrders = null;
         boolean isCustomer = caller.only().isPresent();
         if (isCustomer
                 && !present(users.find(userId.value()).orElse(null), userId).isErased()) {
+            // Read first, so that the check sees each of them. The credit step cancels an order after the erasure.
+            checkedOrders = users.newestOrders(userId.value());
             openOrders.requireNone(userId);
         }
-        return commands.submit(command).thenApply(account -> {
-            present(account == null ? null : account.user(), userId);
+        return commands.submit(new EraseUser(userId, ifMatch, checkedOrders)).thenApply(account -> {
+            if (!present(account == null ? null : account.user(), userId).isErased()) {
+                throw OpenOrders.placedMeanwhile(userId);
+            }
             return HttpResponse.accepted();
         });
     }

@@ -15,6 +15,7 @@ import dev.warren.users.domain.Registration;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
+import dev.warren.users.domain.UserInput.EraseUser;
 import dev.warren.users.domain.UserInput.OrderInput;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import jakarta.inject.Singleton;
@@ -74,6 +75,14 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
         var reserved = reservations(transaction, inputs);
         for (User user : users.get()) {
             accounts.put(user.id(), new Account(user.id(), user, Map.of()));
+        }
+        for (UserInput input : inputs) {
+            if (input instanceof EraseUser it && it.checkedOrders() != null) {
+                var own = reserved.computeIfAbsent(it.userId(), user -> new HashMap<>());
+                ReservationRows.TABLE
+                        .select(transaction, ReservationRows.NEWEST_OF_USER, it.userId().value())
+                        .forEach(reservation -> own.putIfAbsent(reservation.orderId(), reservation));
+            }
         }
         reserved.forEach((userId, reservations) ->
                 accounts.put(userId, new Account(userId, of(userId, accounts).user(), reservations)));

@@ -45,6 +45,9 @@ final class ReservationRows {
             column("sequence", "bigint", it -> it.answer().sequence()),
             column("said_at", "timestamptz", it -> it.answer().at()));
 
+    /** The condition for a user's newest reservations. An order that was just placed is among them. */
+    static final String NEWEST_OF_USER = "user_id = ? order by order_id desc limit 100";
+
     private ReservationRows() {}
 
     static Reservation read(Row row) throws SQLException {

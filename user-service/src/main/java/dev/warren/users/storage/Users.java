@@ -1,12 +1,16 @@
 package dev.warren.users.storage;
 
+import dev.warren.events.OrderId;
 import dev.warren.messaging.database.Sql;
+import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.User;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -41,6 +45,13 @@ public final class Users {
     /** Also somebody who is erased. */
     public Optional<User> find(UUID userId) throws SQLException {
         return UserRows.TABLE.select(database, "user_id = ?", userId).stream().findFirst();
+    }
+
+    /** Returns the user's newest orders whose credit step is done. */
+    public Set<OrderId> newestOrders(UUID userId) throws SQLException {
+        return ReservationRows.TABLE.select(database, ReservationRows.NEWEST_OF_USER, userId).stream()
+                .map(Reservation::orderId)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**

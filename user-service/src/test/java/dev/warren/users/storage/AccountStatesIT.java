@@ -23,19 +23,23 @@ import static dev.warren.users.Fixtures.anOrderCancelledBeforeItWasPlaced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.edge.caching.IfMatch;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
 import dev.warren.local.MigratedDatabase;
+import dev.warren.messaging.Decision;
 import dev.warren.messaging.States.Change;
 import dev.warren.users.Fixtures;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Credit;
+import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.Reservation;
 import dev.warren.users.domain.Reservation.Reserved;
 import dev.warren.users.domain.User;
 import dev.warren.users.domain.UserInput;
+import dev.warren.users.domain.UserInput.EraseUser;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -89,6 +93,21 @@ class AccountStatesIT {
         save(fresh, accountOf(user));
 
         assertThat(load(REGISTER)).isEqualTo(Map.of(USER, accountOf(user)));
+    }
+
+    @Test
+    void an_own_erasure_has_no_effect_after_an_order_that_its_check_may_have_missed() throws SQLException {
+        var users = new Users(DATABASE);
+        var account = accountOf(aUser());
+        save(null, account);
+        var early = new EraseUser(USER, IfMatch.ANYTHING, users.newestOrders(USER.value()));
+        // Without credit limits, an order leaves the account's row as it is.
+        save(account, account.with(new Reservation.Waived(ORDER, USER, TOTAL, aReservation().answer())));
+        var late = new EraseUser(USER, IfMatch.ANYTHING, users.newestOrders(USER.value()));
+        var decider = new CreditDecider();
+
+        assertThat(decider.decide(load(early).get(USER), early, LATER)).isInstanceOf(Decision.Ignored.class);
+        assertThat(decider.decide(load(late).get(USER), late, LATER)).isInstanceOf(Decision.Decided.class);
     }
 
     static Stream<Reservation> everyReservation() {
