@@ -47,7 +47,7 @@ spec:
                 name: settings
             - secretRef:
                 name: tokens
-          # The heap can use 45% of the memory limit.
+          # The heap can use 40% of the memory limit.
           resources: &resources
             requests:
               cpu: 250m

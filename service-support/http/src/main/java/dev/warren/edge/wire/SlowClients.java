@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class SlowClients extends PipelineCustomizer {
 
     /** The kernel's buffer for a stream of events, of which thousands are open. Only small writes are fast with it. */
-    public static final int STREAM_SEND_BUFFER = 16 * 1024;
+    public static final int STREAM_SEND_BUFFER = 8 * 1024;
 
     static final int LIMIT_MIB = 32;
 

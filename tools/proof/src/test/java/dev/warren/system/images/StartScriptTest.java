@@ -45,7 +45,7 @@ class StartScriptTest {
 
     @Test
     void the_heap_leaves_more_than_half_of_the_memory_to_the_rest_of_the_jvm() throws IOException {
-        assertThat(start("LC_ALL=C").tail()).contains("MaxRAMPercentage=45 ");
+        assertThat(start("LC_ALL=C").tail()).contains("MaxRAMPercentage=40 ");
     }
 
     private Outcome start(String variables) throws IOException {
