@@ -4366,6 +4366,9 @@ components:
         - source
         - data
       properties:
+        specversion:
+          type: string
+          description: The version of the CloudEvents specification.
         id:
           type: string
           description: Identifies the event. Skip an id that you have processed.
