@@ -61,7 +61,8 @@ async function change(user, fields, send) {
     if (problem.status !== 412) throw problem;
     const current = await readUser(user.id);
     if (!current || JSON.stringify(fields(current)) !== JSON.stringify(fields(user))) {
-      throw new Error("Someone else has changed this in the meantime, so nothing was saved. Close this dialog to see the current values.");
+      throw new Error("Someone else has changed this in the meantime, so nothing was saved. Close this dialog to see the current values.",
+        {cause: problem});
     }
     await send({"If-Match": current.version});
   }
