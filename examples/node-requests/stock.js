@@ -9,7 +9,8 @@ async function registry(method, path, body) {
   return body && answer.json()
 }
 
-// amqplib does not reconnect. Exit, so that the service never looks ready without consuming.
+// Exit, so that the service never looks ready without consuming. amqplib's option `recovery` would restore a lost
+// connection, but not a closed channel or a cancelled consumer.
 function exit(reason) {
   console.error(`Stopped consuming: ${reason}`)
   process.exit(1)
@@ -17,7 +18,9 @@ function exit(reason) {
 const unlessCancelled = (handle) => (message) => message ? handle(message) : exit('the broker cancelled a consumer')
 
 require('amqplib').connect(BROKER_URI).then(async (broker) => {
+  broker.on('error', exit)
   const channel = await broker.createChannel()
+  channel.on('error', exit)
   channel.on('close', () => exit('the channel or its connection was closed'))
   await channel.prefetch(100)
   await channel.consume('stock.events', unlessCancelled((event) => {
@@ -37,7 +40,7 @@ require('amqplib').connect(BROKER_URI).then(async (broker) => {
   let lease
   const renew = () => registry('PUT', '', { port, version: '1.0.0', consumes, answers: ['stock.count.v1'] })
     .then((granted) => lease = granted, (problem) => console.error(`not registered: ${problem.message}`))
-  require('http').createServer((request, response) => response.end(JSON.stringify({ port, ordered: Object.fromEntries(ordered) })))
+  require('node:http').createServer((request, response) => response.end(JSON.stringify({ port, ordered: Object.fromEntries(ordered) })))
     .listen(port, MICRONAUT_SERVER_HOST, renew)
   setInterval(renew, 5000)
   process.on('SIGTERM', () => registry('DELETE', `/${lease?.id}`).finally(() => process.exit()))

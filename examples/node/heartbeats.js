@@ -1,15 +1,13 @@
 // Lists this process in the service registry, by publishing heartbeats as CloudEvents.
-const { randomUUID } = require('crypto')
-
 const SECONDS = 5
-const instanceId = randomUUID()
+const instanceId = crypto.randomUUID()
 const startedAt = new Date().toISOString()
 let sequence = 0
 
 /** Starts the heartbeats, and returns a function that deregisters the process. */
 module.exports = function announce(channel, { service, address, port, consumes }) {
   function publish(type, data) {
-    const id = randomUUID()
+    const id = crypto.randomUUID()
     const attributes = { specversion: '1.0', id, source: `/${service}`, type, sequence: String(++sequence) }
     const headers = Object.fromEntries(Object.entries(attributes).map(([name, value]) => [`cloudEvents:${name}`, value]))
     const body = Buffer.from(JSON.stringify({ instanceId, service, ...data }))

@@ -1,10 +1,11 @@
 const amqp = require('amqplib')
-const http = require('http')
+const http = require('node:http')
 const announce = require('./heartbeats')
 const { ordered, count, consumes } = require('./units')
 const env = process.env
 
-// amqplib does not reconnect. Exit, so that the service never looks ready without consuming.
+// Exit, so that the service never looks ready without consuming. amqplib's option `recovery` would restore a lost
+// connection, but not a closed channel or a cancelled consumer.
 function exit(reason) {
   console.error(`Stopped consuming: ${reason}`)
   process.exit(1)
@@ -15,7 +16,9 @@ async function start() {
   const connection = await amqp.connect({
     hostname, port, vhost: env.RABBITMQ_VIRTUAL_HOST, username: env.RABBITMQ_USERNAME, password: env.RABBITMQ_PASSWORD
   })
+  connection.on('error', exit)
   const channel = await connection.createChannel()
+  channel.on('error', exit)
   const onClose = () => exit('the channel or its connection was closed')
   channel.on('close', onClose)
   await channel.prefetch(100)

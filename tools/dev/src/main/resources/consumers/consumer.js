@@ -1,6 +1,6 @@
 // npm install amqplib; node consumer.js
 const amqp = require('amqplib')
-const fs = require('fs')
+const fs = require('node:fs')
 
 const QUEUE = 'NAME.listener'
 
@@ -17,8 +17,10 @@ function end(why) {
 const [ca, cert] = [process.env.BROKER_CA, process.env.BROKER_CERT].map((file) => file && fs.readFileSync(file))
 
 amqp.connect(process.env.BROKER_URI, { ca, cert, key: cert }).then(async (connection) => {
+  connection.on('error', end)
   connection.on('close', (failure) => end(failure?.message ?? 'the connection was closed'))
   const channel = await connection.createConfirmChannel()
+  channel.on('error', end)
   await channel.prefetch(20)
   await channel.consume(QUEUE, async (message) => {
     if (message === null) end('the broker cancelled the consumer, as after a consumer timeout or the deletion of the queue')
