@@ -6,7 +6,7 @@ import { lint, loadConfig } from "@redocly/openapi-core";
 const [openapi, asyncapi] = process.argv.slice(2);
 const mistakes = [];
 
-const config = await loadConfig({ configPath: new URL("redocly.yaml", import.meta.url).pathname });
+const config = await loadConfig({ configPath: `${import.meta.dirname}/redocly.yaml` });
 for (const problem of await lint({ ref: openapi, config })) {
   const place = problem.location?.[0]?.pointer ?? "";
   mistakes.push(`openapi: ${problem.severity} ${problem.ruleId} at ${place}: ${problem.message}`);
