@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
       - if: runner.os == 'macOS'
         run: brew install rabbitmq
       - name: Run the README's commands as on a laptop

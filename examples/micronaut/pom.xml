@@ -13,8 +13,8 @@
     <version>1.0-SNAPSHOT</version>
 
     <properties>
-        <jdk.version>21</jdk.version>
-        <release.version>21</release.version>
+        <jdk.version>25</jdk.version>
+        <release.version>25</release.version>
         <exec.mainClass>com.example.shop.Shop</exec.mainClass>
         <warren.version>0.1.0-SNAPSHOT</warren.version>
         <!-- Otherwise the shaded jar of the last build is shaded again, with the libraries of that time. -->

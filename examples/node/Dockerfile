@@ -1,5 +1,5 @@
 # "deploy/production/shop up" in Warren's folder builds this image.
-FROM node:22-slim
+FROM node:26-slim
 WORKDIR /app
 COPY package*.json ./
 RUN npm install --omit=dev

@@ -13,7 +13,7 @@
     <version>1.0-SNAPSHOT</version>
 
     <properties>
-        <java.version>21</java.version>
+        <java.version>25</java.version>
         <warren.version>0.1.0-SNAPSHOT</warren.version>
     </properties>
 

@@ -94,7 +94,7 @@
             <optional>true</optional>
         </dependency>
         <dependency>
-            <!-- For listeners that are suspend functions. -->
+            <!-- For listeners that are suspend functions. An old version, because the application chooses its own. -->
             <groupId>org.jetbrains.kotlinx</groupId>
             <artifactId>kotlinx-coroutines-core-jvm</artifactId>
             <version>1.7.3</version>
@@ -123,7 +123,7 @@
         <dependency>
             <groupId>org.apache.tomcat</groupId>
             <artifactId>tomcat-jdbc</artifactId>
-            <version>10.1.62</version>
+            <version>11.0.30</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -141,7 +141,7 @@
         <dependency>
             <groupId>io.agroal</groupId>
             <artifactId>agroal-pool</artifactId>
-            <version>2.8</version>
+            <version>3.3</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -186,7 +186,7 @@
                                 <artifactItem>
                                     <groupId>io.kubernetes</groupId>
                                     <artifactId>client-java-api</artifactId>
-                                    <version>26.0.0</version>
+                                    <version>27.0.1</version>
                                     <destFileName>1.35.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>

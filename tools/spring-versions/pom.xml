@@ -45,7 +45,7 @@
 
         <example>${project.basedir}/../../../examples/spring-boot</example>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <maven.compiler.release>21</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
@@ -135,7 +135,7 @@
             <plugins>
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.1</version>
+                    <version>3.16.0</version>
                     <executions>
                         <execution>
                             <id>default-testCompile</id>
@@ -150,7 +150,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.4</version>
+                    <version>3.7.0</version>
                     <configuration>
                         <argLine>${tests.jvm} -Dboot.version=${boot.version}</argLine>
                         <includes>
@@ -167,8 +167,9 @@
             <plugin>
                 <!-- Runs BesideOtherStartersIT, which needs a class path of its own. -->
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.5.4</version>
+                <version>3.7.0</version>
                 <configuration>
+                    <skipTests>${skipTests}</skipTests>
                     <argLine>${tests.jvm} -Dliquibase.analytics.enabled=false</argLine>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <additionalClasspathElements>${project.basedir}/../src/test/beside</additionalClasspathElements>

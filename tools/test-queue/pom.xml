@@ -19,7 +19,7 @@
         <dependency>
             <groupId>org.apache.maven</groupId>
             <artifactId>maven-core</artifactId>
-            <version>3.9.16</version>
+            <version>3.10.3</version>
             <scope>provided</scope>
         </dependency>
         <dependency>

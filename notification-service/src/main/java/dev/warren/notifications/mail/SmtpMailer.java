@@ -45,7 +45,7 @@ public final class SmtpMailer implements NotificationChannel {
     private final Renewals renewals;
     private final Clock clock;
 
-    /** The library holds a monitor while it waits for the server, which would pin virtual threads before JDK 24. */
+    /** One for each connection. They finish their transfers when the effects of a stopping service are interrupted. */
     private final ExecutorService threads;
 
     /** Two threads: a renewal waits for the database, and time-outs do not wait for it. */

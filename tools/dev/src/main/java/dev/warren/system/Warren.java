@@ -270,7 +270,7 @@ public final class Warren {
     @Command(
             name = "site",
             description = "Build the documentation site, including the Javadoc, in tools/site/target/site."
-                    + " Requires Node.js 20 or newer.")
+                    + " Requires Node.js 26 or newer.")
     @SuppressWarnings("unused") // the script reads the options
     static final class SiteCommand {
         @Option(names = "--serve", description = "After the build, serve the site on 127.0.0.1 until you press Ctrl+C.")

@@ -34,7 +34,7 @@ class AheadOfTimeTest {
         String generated = folder.resolve("classes").toString();
         java("-cp", CLASS_PATH, SpringApplicationAotProcessor.class.getName(), Shop.class.getName(),
                 sources.toString(), generated, generated, "dev.warren", "shop");
-        var javac = new ArrayList<>(List.of("-proc:none", "--release", "21", "-cp", CLASS_PATH + File.pathSeparator + generated, "-d", generated));
+        var javac = new ArrayList<>(List.of("-proc:none", "--release", "25", "-cp", CLASS_PATH + File.pathSeparator + generated, "-d", generated));
         try (var files = Files.walk(sources)) {
             files.filter(Files::isRegularFile).map(Path::toString).forEach(javac::add);
         }

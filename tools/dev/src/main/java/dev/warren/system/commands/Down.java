@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         description =
                 "Stop everything that ./warren up started, and print the command that starts it as it was. Other processes are not affected.",
         footer = {
-            "%nOn JDK 25 and newer, a background process may then write the ahead-of-time caches that make later"
+            "%nA background process may then write the ahead-of-time caches that make later"
                     + " starts faster. The next ./warren up waits for it, for up to three minutes."
         })
 public final class Down implements Callable<Integer> {

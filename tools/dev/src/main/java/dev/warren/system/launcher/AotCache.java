@@ -39,7 +39,7 @@ record AotCache(Path folder, Path jar) {
 
     /** A cache takes three times as long to write as a CDS archive, so tests that start a system once turn it off. */
     static boolean isAvailable() {
-        return Runtime.version().feature() >= 25 && !Boolean.getBoolean("warren.no-aot-cache");
+        return !Boolean.getBoolean("warren.no-aot-cache");
     }
 
     /** Whether the process writes a recording when it exits. */

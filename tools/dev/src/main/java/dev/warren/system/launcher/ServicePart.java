@@ -192,13 +192,11 @@ public final class ServicePart {
         arguments.addAll(COMPILER);
         // At low rates, each order begins with many TLB misses.
         arguments.addAll(Jvm.hugePages());
-        // Older ones may collect all of the heap each time that it grows.
-        if (Runtime.version().feature() >= 25) {
-            arguments.addAll(SHRINKING_HEAP);
-            if (System.getProperty("os.name").equals("Linux")) {
-                // The C library keeps what the compilers have freed, a fifth of a service's memory.
-                arguments.add("-XX:TrimNativeHeapInterval=30000");
-            }
+        arguments.add("-XX:+UseCompactObjectHeaders");
+        arguments.addAll(SHRINKING_HEAP);
+        if (System.getProperty("os.name").equals("Linux")) {
+            // The C library keeps what the compilers have freed, a fifth of a service's memory.
+            arguments.add("-XX:TrimNativeHeapInterval=30000");
         }
         return arguments;
     }

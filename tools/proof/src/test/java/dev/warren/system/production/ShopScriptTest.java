@@ -72,13 +72,13 @@ class ShopScriptTest {
     @Test
     void each_start_pulls_the_images_of_registries_and_survives_their_outage() throws IOException {
         Path added = Files.createDirectories(checkout.resolve("production/services/added"));
-        Files.writeString(added.resolve("Dockerfile"), "FROM warren-library:production AS build\nFROM node:22-slim\n");
+        Files.writeString(added.resolve("Dockerfile"), "FROM warren-library:production AS build\nFROM node:26-slim\n");
 
         assertThat(shop("pull -q", "up").tail()).endsWith("The shop is running.");
 
         assertThat(calls())
                 .containsSubsequence(
-                        "pull -q eclipse-temurin:25-jre", "pull -q node:22-slim", "build", "compose pull", START)
+                        "pull -q eclipse-temurin:25-jre", "pull -q node:26-slim", "build", "compose pull", START)
                 .doesNotContain("pull -q warren-");
     }
 

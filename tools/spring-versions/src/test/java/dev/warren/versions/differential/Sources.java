@@ -49,7 +49,7 @@ final class Sources {
                         listeners(scenarios, Migration::annotation));
         Path file = Files.writeString(folder.resolve("Application.java"), source);
         String[] arguments = {
-            "-parameters", "-proc:none", "--release", "21", "-encoding", "UTF-8",
+            "-parameters", "-proc:none", "--release", "25", "-encoding", "UTF-8",
             "-cp", System.getProperty("java.class.path"), "-d", folder.toString(), file.toString()
         };
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
