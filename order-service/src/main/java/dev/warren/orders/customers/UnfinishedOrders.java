@@ -39,7 +39,8 @@ public final class UnfinishedOrders {
         // Read first, so that an order that is confirmed between the two queries is not missed by both.
         List<UUID> unsettled = orders.newestIds(own.unsettled(), Optional.empty(), Search.MOST_HITS + 1);
         return new Search.Hits(Stream.concat(
-                        unsettled.stream(), toShip(own).stream().map(it -> it.id().value()))
+                        unsettled.stream(),
+                        toShip(own).stream().map(it -> it.id().value()))
                 .distinct()
                 .limit(Search.MOST_HITS + 1)
                 .toList());
@@ -48,6 +49,8 @@ public final class UnfinishedOrders {
     /** Returns orders that still need their address. An order with a shipping hold does not. */
     private List<Order> toShip(OrderFilter own) throws SQLException {
         var which = own.in(Phase.CONFIRMED).fulfilled(false).where("address_id is not null");
-        return holds.get().withoutHeld((below, limit) -> orders.page(which, below, limit), FIRST_TO_SHIP).items();
+        return holds.get()
+                .withoutHeld((below, limit) -> orders.page(which, below, limit), FIRST_TO_SHIP)
+                .items();
     }
 }

@@ -96,7 +96,9 @@ public final class Finding {
     }
 
     private Page<Order> read(List<UUID> ids, PageRequest page) throws SQLException {
-        return ids.isEmpty() ? Page.all(List.of()) : orders.page(among(ids, OrderFilter.ALL), page.after(), page.limit());
+        return ids.isEmpty()
+                ? Page.all(List.of())
+                : orders.page(among(ids, OrderFilter.ALL), page.after(), page.limit());
     }
 
     /** @param kind the first meaning of the text that has matches, for the audit log */

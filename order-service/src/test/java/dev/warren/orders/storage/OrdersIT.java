@@ -99,7 +99,8 @@ class OrdersIT {
                     row -> row.id("id"));
             long before = rowsRead();
 
-            assertThat(orders.page(part.narrow().apply(OrderFilter.ALL), Optional.empty(), LIMIT).items())
+            assertThat(orders.page(part.narrow().apply(OrderFilter.ALL), Optional.empty(), LIMIT)
+                            .items())
                     .as(part.sql())
                     .map(it -> it.id().value())
                     .isEqualTo(expected);

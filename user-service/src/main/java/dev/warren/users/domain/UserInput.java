@@ -63,7 +63,8 @@ public sealed interface UserInput {
      * @param checkedOrders the user's newest orders before the check for open ones. The command has no effect if the
      *     account has another order. Null to erase in any case
      */
-    record EraseUser(UserId userId, IfMatch ifMatch, @Nullable Set<OrderId> checkedOrders) implements ChangeUser {
+    record EraseUser(
+            UserId userId, IfMatch ifMatch, @Nullable Set<OrderId> checkedOrders) implements ChangeUser {
 
         public EraseUser(UserId userId, IfMatch ifMatch) {
             this(userId, ifMatch, null);

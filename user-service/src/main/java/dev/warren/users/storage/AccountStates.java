@@ -80,7 +80,10 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
             if (input instanceof EraseUser it && it.checkedOrders() != null) {
                 var own = reserved.computeIfAbsent(it.userId(), user -> new HashMap<>());
                 ReservationRows.TABLE
-                        .select(transaction, ReservationRows.NEWEST_OF_USER, it.userId().value())
+                        .select(
+                                transaction,
+                                ReservationRows.NEWEST_OF_USER,
+                                it.userId().value())
                         .forEach(reservation -> own.putIfAbsent(reservation.orderId(), reservation));
             }
         }

@@ -102,7 +102,10 @@ class AccountStatesIT {
         save(null, account);
         var early = new EraseUser(USER, IfMatch.ANYTHING, users.newestOrders(USER.value()));
         // Without credit limits, an order leaves the account's row as it is.
-        save(account, account.with(new Reservation.Waived(ORDER, USER, TOTAL, aReservation().answer())));
+        save(
+                account,
+                account.with(new Reservation.Waived(
+                        ORDER, USER, TOTAL, aReservation().answer())));
         var late = new EraseUser(USER, IfMatch.ANYTHING, users.newestOrders(USER.value()));
         var decider = new CreditDecider();
 

@@ -1,10 +1,9 @@
 package dev.warren.edge.wire;
 
-import static org.awaitility.Awaitility.await;
-import java.net.SocketTimeoutException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Wire;
 import io.micronaut.context.annotation.Property;
@@ -18,6 +17,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

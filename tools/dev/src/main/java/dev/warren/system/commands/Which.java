@@ -1,6 +1,5 @@
 package dev.warren.system.commands;
 
-import java.util.List;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.launcher.Asking;
 import dev.warren.system.launcher.Containers;
@@ -9,6 +8,7 @@ import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.ToolsContainer;
 import dev.warren.system.load.Edge;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -40,9 +40,11 @@ final class Which {
     /** Waits only for the services that are needed, because an operator asks about orders while another is down. */
     private LiveSystem containers(List<Service> needed) {
         Containers containers = Containers.here();
-        containers.awaitReady(needed, starting -> command.commandLine()
-                .getErr()
-                .println("Waiting for " + String.join(", ", starting) + " to become ready"));
+        containers.awaitReady(
+                needed,
+                starting -> command.commandLine()
+                        .getErr()
+                        .println("Waiting for " + String.join(", ", starting) + " to become ready"));
         LiveSystem system = containers.live();
         if (ToolsContainer.current().isPresent()) {
             // The token may come from a file or an issuer, and a check would report its refusal as missing data.

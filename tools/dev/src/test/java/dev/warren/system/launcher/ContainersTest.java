@@ -48,7 +48,9 @@ class ContainersTest {
 
             @Override
             int port(Service service) {
-                return (service.equals(Service.ORDER) ? orders : others).getAddress().getPort();
+                return (service.equals(Service.ORDER) ? orders : others)
+                        .getAddress()
+                        .getPort();
             }
 
             @Override

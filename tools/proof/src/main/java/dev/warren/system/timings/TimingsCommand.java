@@ -52,7 +52,7 @@ public final class TimingsCommand extends WritingCommand {
     }
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() throws IOException, InterruptedException, SQLException, TimeoutException {
         atLeast(2000, "--orders", orders);
         List<Row> rows = rows().filter(row -> only.matcher(row.name()).find()).toList();
         if (rows.isEmpty()) {

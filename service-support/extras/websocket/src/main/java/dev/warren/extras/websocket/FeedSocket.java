@@ -66,8 +66,7 @@ final class FeedSocket {
                 ((NettyHttpRequest<?>) request).getChannelHandlerContext().channel();
         CloseHandshake.addTo(connection);
         connection.config().setOption(ChannelOption.SO_SNDBUF, SlowClients.STREAM_SEND_BUFFER);
-        var reader =
-                new Reader(session, callers.of(request).orElseThrow(), connection.eventLoop());
+        var reader = new Reader(session, callers.of(request).orElseThrow(), connection.eventLoop());
         session.put(READER, reader);
         reader.follow(() -> new FeedQuery(session.getRequestParameters().asMap(String.class, String.class)));
     }
@@ -122,7 +121,10 @@ final class FeedSocket {
                 // Subscribes even if the filter was replaced since, because only that frees the reader at once.
                 feed.open(caller, query.selection(caller), query.position(reached), 0, /* positions= */ false)
                         .thenAccept(blocks -> subscription.update(blocks.startWith(Mono.just(SELECTED))
-                                .concatMap(chunk -> Mono.fromFuture(inTurn(() -> send(chunk, subscription)), /* suppressCancel= */ true), 0)
+                                .concatMap(
+                                        chunk -> Mono.fromFuture(
+                                                inTurn(() -> send(chunk, subscription)), /* suppressCancel= */ true),
+                                        0)
                                 .subscribe(null, this::broken, () -> session.close(CloseReason.GOING_AWAY))))
                         .exceptionally(failure -> {
                             refuse(Objects.requireNonNullElse(failure.getCause(), failure));
