@@ -1255,6 +1255,8 @@ paths:
         A request with a known key returns the first order, even if the price list or the order's address has changed
         since. Send it as you first did: another price, rate, charge, discount, locale or address returns 422. Names are
         not compared.
+
+        While the shop's events are sent more slowly than they arise, the request is delayed by up to one second.
       operationId: placeOrder
       parameters:
         - $ref: "#/components/parameters/Prefer"
@@ -5321,7 +5323,7 @@ components:
           $ref: "#/components/schemas/ExactRate"
         overridePrice:
           type: boolean
-          description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true. The item then needs no price in the list, but gets the list's name and rate if it has one"
+          description: "whether `unitPrice` applies instead of the price list. It needs an operator's token, and is an unknown field unless `orders.price-overrides` is true. The item then needs no price in the list, but gets the list's name and rate if it has one. An unsecured shop returns 403"
         name:
           pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
           type: string
@@ -6823,7 +6825,7 @@ components:
         latency:
           pattern: "^(?:\\d{1,5}(ms|s))$"
           type: string
-          description: "the delay added to every call, such as 250ms or 2s"
+          description: "the delay added to every call, such as 250ms or 2s. If it exceeds `payments.provider.call-timeout`, every call times out"
         outage:
           type: boolean
           description: whether every call fails without any effect
