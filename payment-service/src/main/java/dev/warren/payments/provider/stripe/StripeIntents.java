@@ -89,15 +89,16 @@ final class StripeIntents {
         return switch (Objects.toString(error.getDeclineCode(), Objects.toString(error.getCode(), ""))) {
             case "insufficient_funds", "card_velocity_exceeded", "withdrawal_count_limit_exceeded" ->
                 DeclineReason.INSUFFICIENT_FUNDS;
-            case "expired_card" -> DeclineReason.EXPIRED_CARD;
+            case "expired_card", "expired_payment_method" -> DeclineReason.EXPIRED_CARD;
             case "incorrect_cvc",
                     "invalid_cvc",
                     "incorrect_number",
                     "invalid_number",
                     "incorrect_zip",
+                    "incorrect_postal_code",
                     "invalid_expiry_month",
                     "invalid_expiry_year" -> DeclineReason.INCORRECT_DETAILS;
-            case "payment_intent_authentication_failure", "authentication_required" ->
+            case "payment_intent_authentication_failure", "authentication_failure", "authentication_required" ->
                 DeclineReason.AUTHENTICATION_FAILED;
             case "processing_error", "issuer_not_available", "reenter_transaction" -> DeclineReason.PROCESSING_ERROR;
             case "card_not_supported", "currency_not_supported" -> DeclineReason.METHOD_UNUSABLE;
