@@ -19,8 +19,8 @@ export const waitingTitle = ({orders, cause}) => `${plural(orders, "order")} wai
 /** Marks a group in which every order waits for a payment that is disputed or needs an operator, which no resent request changes. */
 export async function withStuckPayments(source, group, stuck) {
   if (!["PAYMENT", "REFUND"].includes(group.cause) || group.orders > stuck.length) return group;
-  const {items} = await source.get(`/orders?waiting=${group.cause}&limit=${stuck.length}`);
-  const isStuck = items.every(({id}) => stuck.some((it) => it.orderId === id));
+  const {items, nextCursor} = await source.get(`/orders?waiting=${group.cause}&limit=${stuck.length}`);
+  const isStuck = !nextCursor && items.every(({id}) => stuck.some((it) => it.orderId === id));
   return isStuck ? {...group, isStuck, resendHelps: false} : group;
 }
 

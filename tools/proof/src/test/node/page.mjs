@@ -348,6 +348,8 @@ test("a request is not offered again to a payment that waits for a person or a b
   const source = { get: async () => ({ items: [{ id: "a" }] }) };
   const helps = async (orderId) => (await withStuckPayments(source, group, [{ orderId }])).resendHelps;
   assert.deepEqual([await helps("a"), await helps("b")], [false, true]);
+  const shortPage = { get: async () => ({ items: [{ id: "a" }], nextCursor: "next" }) };
+  assert.ok((await withStuckPayments(shortPage, { ...group, orders: 2 }, [{ orderId: "a" }, { orderId: "c" }])).resendHelps);
 });
 
 test("a refusal names a field as the page does, and a damaged link shows no path", async () => {
