@@ -4023,7 +4023,7 @@ components:
     Prefer:
       name: Prefer
       in: header
-      description: "With `wait=N`, the response is sent when the order is confirmed, is cancelled or waits for its customer or bank, or after at most N seconds. N counts up to 30. Check `status`, because the order can still be open. Behind a gateway, the wait ends half a second before the timeout in `X-Envoy-Expected-Rq-Timeout-Ms`, which is after 9.5 seconds with Warren's own. If that gateway could retry the request on another instance, the wait ends after 2.5 seconds by default. An instance does not wait while it stops, or while 2,000 requests wait in it."
+      description: "With `wait=N`, the response is sent when the order is confirmed, is cancelled or waits for its customer or bank, or after at most N seconds. N counts up to 30. Check `status`, because the order can still be open. Behind a gateway, the wait ends half a second before the timeout in `X-Envoy-Expected-Rq-Timeout-Ms`, which is after 9.5 seconds with Warren's own. If that gateway could retry the request on another instance, the wait ends after 2.5 seconds by default. An instance does not wait while it stops, or while 2,000 requests wait in it. Fewer can wait if their orders have 10,000 lines together."
       schema:
         type: string
         examples:

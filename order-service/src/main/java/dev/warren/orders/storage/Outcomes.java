@@ -30,6 +30,10 @@ public final class Outcomes implements GracefulShutdownCapable {
 
     private static final Logger log = LoggerFactory.getLogger(Outcomes.class);
     private static final int MOST_WAITERS = 2_000;
+
+    /** Each waiter holds its order in the heap, and a poll can read them all again. */
+    private static final int MOST_LINES = 10_000;
+
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
 
@@ -40,9 +44,11 @@ public final class Outcomes implements GracefulShutdownCapable {
         /** Completes with the outcome, or with null if the wait ends without one. */
         final CompletableFuture<@Nullable Order> end = new CompletableFuture<>();
 
+        final int lines;
         volatile Order latest;
 
         Waiter(Order order) {
+            lines = order.purchase().lines().size();
             latest = order;
         }
 
@@ -58,6 +64,7 @@ public final class Outcomes implements GracefulShutdownCapable {
     private final LiveInstances instances;
     private final Map<OrderId, List<Waiter>> waiters = new HashMap<>();
     private int count;
+    private int lines;
     private boolean isPolling;
     private boolean isStopping;
 
@@ -68,7 +75,7 @@ public final class Outcomes implements GracefulShutdownCapable {
 
     /**
      * Waits without blocking until the order is confirmed, is cancelled, or waits for its customer or bank. The wait
-     * ends at once if there are too many waiters, and at shutdown.
+     * ends at once if there are too many waiters or their orders have too many lines, and at shutdown.
      *
      * @return completes with the last known state, and never fails
      */
@@ -103,11 +110,12 @@ public final class Outcomes implements GracefulShutdownCapable {
     }
 
     private synchronized boolean add(Waiter waiter) {
-        if (isStopping || count >= MOST_WAITERS) {
+        if (isStopping || count >= MOST_WAITERS || lines + waiter.lines > MOST_LINES) {
             return false;
         }
         waiters.computeIfAbsent(waiter.latest.id(), id -> new ArrayList<>()).add(waiter);
         count++;
+        lines += waiter.lines;
         if (!isPolling) {
             isPolling = true;
             Thread.ofVirtual().name("order-outcomes").start(this::pollWhileAwaited);
@@ -118,6 +126,7 @@ public final class Outcomes implements GracefulShutdownCapable {
     private synchronized void remove(Waiter waiter) {
         waiters.computeIfPresent(waiter.latest.id(), (id, same) -> same.remove(waiter) && same.isEmpty() ? null : same);
         count--;
+        lines -= waiter.lines;
     }
 
     /** An empty result ends the polling thread. */

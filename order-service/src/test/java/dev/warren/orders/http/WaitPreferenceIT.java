@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
@@ -136,6 +138,24 @@ class WaitPreferenceIT {
 
         assertThat(waiting).allMatch(CompletableFuture::isDone);
         assertThat(outcomes.await(open, Duration.ofDays(1))).isDone();
+    }
+
+    @Test
+    void fewer_requests_wait_if_their_orders_are_large() throws Exception {
+        String items = IntStream.range(0, 100)
+                .mapToObj(it -> Bodies.item("SKU-" + it, "1", "1.00", "EUR"))
+                .collect(Collectors.joining(","));
+        Order large = stored(new OrderId(
+                UUID.fromString(service.post("/orders", Bodies.order(items)).id())));
+        var outcomes = new Outcomes(second.bean(Orders.class), List::of);
+        List<CompletableFuture<Order>> waiting = Stream.generate(() -> outcomes.await(large, Duration.ofDays(1)))
+                .limit(100)
+                .toList();
+
+        assertThat(outcomes.await(large, Duration.ofDays(1))).isCompletedWithValue(large);
+        assertThat(waiting).noneMatch(CompletableFuture::isDone);
+
+        outcomes.shutdownGracefully();
     }
 
     @ParameterizedTest

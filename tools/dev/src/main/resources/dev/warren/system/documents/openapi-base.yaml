@@ -261,6 +261,7 @@ components:
         Behind a gateway, the wait ends half a second before the timeout in `X-Envoy-Expected-Rq-Timeout-Ms`, which is
         after 9.5 seconds with Warren's own. If that gateway could retry the request on another instance, the wait ends
         after 2.5 seconds by default. An instance does not wait while it stops, or while 2,000 requests wait in it.
+        Fewer can wait if their orders have 10,000 lines together.
       schema:
         type: string
         examples:
