@@ -10,11 +10,6 @@
     <artifactId>test-queue</artifactId>
     <name>Warren: test queue</name>
 
-    <properties>
-        <!-- Older versions of Maven silently ignore a component that is compiled for Java 21. -->
-        <maven.compiler.release>11</maven.compiler.release>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>org.apache.maven</groupId>

@@ -3,7 +3,6 @@ package dev.warren.system.prices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.system.Warren;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +29,9 @@ class LongFilesTest extends PriceFileFixture {
                         "-Xmx50m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Warren.class.getName(),
+                        // The indexes of the many jars of this test's class path would take a third of that heap.
+                        "-jar",
+                        "../dev/target/dev.jar",
                         "prices",
                         "import",
                         "--dry-run",
