@@ -10,7 +10,8 @@
     <artifactId>spring-version-3.4</artifactId>
 
     <properties>
-        <boot.version>3.4.0</boot.version>
+        <!-- Earlier releases cannot read the class files of Java 25. -->
+        <boot.version>3.4.4</boot.version>
         <cloud.version>2024.0.0</cloud.version>
         <!-- This version has no starters for Flyway and Liquibase, and Warren's starter already brings Flyway. -->
         <boot.flyway>spring-boot-starter-jdbc</boot.flyway>

@@ -13,9 +13,9 @@ final class SupportedVersion implements ApplicationContextInitializer<Configurab
     }
 
     static void require(String version) {
-        if (version.matches("([12]|3\\.[0-3])\\..*")) {
+        if (version.matches("([12]|3\\.[0-3])\\..*|3\\.4\\.[0-3](\\D.*)?")) {
             throw new IllegalStateException(
-                    "Warren needs Spring Boot 3.4 or later, but the application has %s. Upgrade Spring Boot"
+                    "Warren needs Spring Boot 3.4.4 or later, but the application has %s. Upgrade Spring Boot"
                             .formatted(version));
         }
     }

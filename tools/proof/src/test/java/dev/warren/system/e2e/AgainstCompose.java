@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.launcher.ComposeProject;
+import dev.warren.system.launcher.Service;
 import dev.warren.system.load.Edge;
 import dev.warren.system.load.Load;
 import java.net.URI;
