@@ -1,5 +1,7 @@
 package dev.warren.edge.feed;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import com.rabbitmq.client.Connection;
 import dev.warren.edge.feed.IndexedScan.Entry;
 import dev.warren.internal.journal.JournalPosition;
@@ -42,6 +44,7 @@ final class CatchUp implements AutoCloseable {
     private final Runnable wake;
     private final ArrayBlockingQueue<FeedEvent> ready = new ArrayBlockingQueue<>(READY);
     private final SequencedSet<String> ids = new LinkedHashSet<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
     /** Null after a reset, until there is an entry. */
@@ -50,7 +53,6 @@ final class CatchUp implements AutoCloseable {
     private volatile long since;
     private volatile @Nullable JournalPosition read;
     private volatile long reached = NOWHERE;
-    private volatile boolean isClosed;
     private volatile boolean isBroken;
 
     /** @param wake called when there is an event to send */
@@ -59,7 +61,7 @@ final class CatchUp implements AutoCloseable {
         this.selection = selection;
         this.from = from;
         this.wake = wake;
-        thread = Supervisor.PROCESS.thread("feed-catch-up", () -> isClosed, this::run);
+        thread = Supervisor.PROCESS.thread("feed-catch-up", this::isClosed, this::run);
     }
 
     CatchUp start() {
@@ -69,11 +71,10 @@ final class CatchUp implements AutoCloseable {
 
     private void run() {
         try {
-            while (!isClosed) {
+            do {
                 advance();
-                Thread.sleep(PAUSE);
-            }
-        } catch (InterruptedException closed) {
+            } while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             log.error("Could not read past events for a client of the live feed, which is being disconnected", e);
@@ -89,7 +90,7 @@ final class CatchUp implements AutoCloseable {
             });
             problems.ended("read", "Clients of the live feed get past events again");
         } catch (UnavailableException e) {
-            if (!isClosed) {
+            if (!isClosed()) {
                 problems.occurred("read", "Cannot read past events for the live feed and will retry: " + e.getCause());
             }
         }
@@ -134,14 +135,14 @@ final class CatchUp implements AutoCloseable {
     /** The client has these events, so it must not get their duplicates. A skipped event can have none that it selects. */
     private void readIdsUpTo(long offset, Connection broker) throws IOException, InterruptedException {
         try (var scan = scan(broker, Math.max(0, offset - JournalReader.REMEMBERED), offset)) {
-            for (Entry entry = scan.next(); entry != null && !isClosed; entry = scan.next()) {
+            for (Entry entry = scan.next(); entry != null && !isClosed(); entry = scan.next()) {
                 isNew(entry);
             }
         }
     }
 
     private void readAll(IndexedScan scan) throws IOException, InterruptedException {
-        for (Entry entry = scan.next(); entry != null && !isClosed; entry = scan.next()) {
+        for (Entry entry = scan.next(); entry != null && !isClosed(); entry = scan.next()) {
             pass(entry.position(), isNew(entry) ? entry.event(selection).orElse(null) : null);
         }
     }
@@ -209,7 +210,11 @@ final class CatchUp implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
+        closed.countDown();
         thread.interrupt();
+    }
+
+    private boolean isClosed() {
+        return closed.getCount() == 0;
     }
 }

@@ -77,6 +77,13 @@ UserView: &ada
     limit: {amount: "500.00", currency: EUR}
     reserved: *total
     available: {amount: "435.60", currency: EUR}
+AddressRequest: &address
+  name: *name
+  line1: Lindenstraße 12
+  postalCode: "10969"
+  city: Berlin
+  country: DE
+Address: *address
 UserOrders:
   user: *ada
   degraded: false
@@ -107,7 +114,7 @@ RefundSummary:
   createdAt: "2026-02-03T09:30:00.412Z"
   updatedAt: "2026-02-03T09:30:01.020Z"
   requestedBy: olga
-PaymentSummary:
+PaymentSummary: &payment
   id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
   orderId: *orderId
   userId: *user
@@ -128,6 +135,12 @@ PaymentSummary:
   clientSecret: null
   capturedAt: "2026-01-31T12:00:00.163Z"
 
+CustomerData:
+  user: *ada
+  addresses: [*address]
+  orders: [*order]
+  payments: [*payment]
+  notifications: []
 PaymentController.OtherMethod:
   paymentMethod: pm_card_visa
 
