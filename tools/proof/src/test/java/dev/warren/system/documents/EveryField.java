@@ -57,6 +57,9 @@ final class EveryField {
                     values(inner, value)
                             .map(it -> new Change(
                                     "/" + name, it.getKey(), json -> ((ObjectNode) json).set(name, it.getValue()))));
+            if (value.isMissingNode()) {
+                return here;
+            }
             var within = value.isArray()
                     ? changes(contract.followed(inner.path("items")), value.path(0))
                             .map(it -> it.within("/" + name + "/0"))

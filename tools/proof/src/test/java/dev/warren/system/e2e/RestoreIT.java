@@ -204,8 +204,10 @@ class RestoreIT {
         // As in a backup of an earlier release.
         try (Connection database = rig.database().connect("notification-service");
                 Statement statement = database.createStatement()) {
-            statement.execute(
-                    "drop table sent_before_restore; delete from service_schema_history where script like 'V014__create_sent%'");
+            statement.execute("""
+                    drop table sent_before_restore;
+                    alter table notifications drop column details;
+                    delete from service_schema_history where script ~ '^V01[45]__'""");
         }
         assertThat(afterRestore(backedUp, "notification-service")).anyMatch(it -> it.endsWith("not sent again."));
         assertThat(ask("payment-service", "select restored_at from restores")).isEmpty();

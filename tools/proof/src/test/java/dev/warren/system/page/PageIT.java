@@ -546,7 +546,7 @@ class PageIT {
         assertThat(fetch(guest, journal)).contains("NOT_FOUND");
         assertThat(fetch(guest, "page/api/session")).contains("\"links\":null");
         guest.section("navigation").getByText("My details").click();
-        assertThat(guest.page().locator("main button")).hasText(new String[] {"Edit"});
+        assertThat(guest.page().locator("main button")).hasText(new String[] {"Export data", "Edit"});
         assertThat(guest.section("view")).not().containsText("Notes");
         guest.page().goBack();
     }
