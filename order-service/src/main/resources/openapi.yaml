@@ -4179,6 +4179,12 @@ components:
           type: string
         phone:
           type: string
+      examples:
+        - name: Ada Lovelace
+          line1: Lindenstraße 12
+          postalCode: "10969"
+          city: Berlin
+          country: DE
     AddressRequest:
       required:
         - city
@@ -4236,6 +4242,12 @@ components:
           maxLength: 200
       description: A delivery address. Each text has 1 to 200 characters.
       additionalProperties: false
+      examples:
+        - name: Ada Lovelace
+          line1: Lindenstraße 12
+          postalCode: "10969"
+          city: Berlin
+          country: DE
     ApprovalsController.ApprovalView:
       required:
         - awaiting
@@ -4438,6 +4450,95 @@ components:
           items:
             $ref: "#/components/schemas/NotificationSummary"
       description: The shop's data about one customer.
+      examples:
+        - user:
+            id: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+            name: Ada Lovelace
+            email: ada@example.org
+            credit:
+              limit:
+                amount: "500.00"
+                currency: EUR
+              reserved:
+                amount: "64.40"
+                currency: EUR
+              available:
+                amount: "435.60"
+                currency: EUR
+          addresses:
+            - name: Ada Lovelace
+              line1: Lindenstraße 12
+              postalCode: "10969"
+              city: Berlin
+              country: DE
+          orders:
+            - id: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+              userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+              version: 1
+              items:
+                - line: 1
+                  sku: TEA-DARJEELING-250G
+                  quantity: 3
+                  unitPrice:
+                    amount: "12.50"
+                    currency: EUR
+                  taxRate: "0.07"
+                  amount:
+                    amount: "37.50"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
+                - line: 2
+                  sku: TEAPOT-CAST-IRON
+                  quantity: 1
+                  unitPrice:
+                    amount: "26.90"
+                    currency: EUR
+                  taxRate: "0.19"
+                  amount:
+                    amount: "26.90"
+                    currency: EUR
+                  shipped: 0
+                  cancelled: 0
+                  returned: 0
+              total:
+                amount: "64.40"
+                currency: EUR
+              paymentMethod: pm_card_visa
+              deliveryCountry: DE
+              status: PLACED
+              reason: null
+              cancelledByStaff: false
+              settled: false
+              waitingFor: credit
+              deadline: "2026-01-31T12:05:00.123Z"
+              placedAt: "2026-01-31T12:00:00.123Z"
+              updatedAt: "2026-01-31T12:00:00.123Z"
+              fulfilledAt: null
+          payments:
+            - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
+              orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+              userId: 019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62
+              amount:
+                amount: "64.40"
+                currency: EUR
+              status: CAPTURED
+              reason: null
+              providerReference: sim_019b2f510a3f7c55
+              requestedAt: "2026-01-31T12:00:00.151Z"
+              updatedAt: "2026-01-31T12:00:00.163Z"
+              action: null
+              actionUrl: null
+              until: null
+              refunds: []
+              disputes: []
+              captureReference: sim_019b2f510a3f7c55
+              declineReason: null
+              actionType: null
+              clientSecret: null
+              capturedAt: "2026-01-31T12:00:00.163Z"
+          notifications: []
     DeadLetter.Status:
       type: string
       enum:

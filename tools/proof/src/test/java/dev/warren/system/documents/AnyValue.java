@@ -21,6 +21,8 @@ final class AnyValue {
     private static final List<String> WORDS = List.of(
             "EUR",
             "DE",
+            "de-DE",
+            "FEE",
             "12.50",
             "0.01",
             "pm_card_visa",
