@@ -126,6 +126,9 @@ final class AnyValue {
         if (schema.path("format").asText().equals("date-time") && random.nextBoolean()) {
             return "2020-01-31T12:00:00Z";
         }
+        if (schema.path("format").asText().equals("date")) {
+            return "2020-01-31";
+        }
         var words = new ArrayList<>(WORDS);
         words.add(new UUID(random.nextLong(), random.nextLong()).toString());
         Pattern pattern = Pattern.compile(schema.path("pattern").asText(""));
