@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * <ul>
  *   <li>For {@code inspect}, set {@code warren.enabled=false}, and call {@code inspectQueues} and {@code inspectSagas}
- *       of {@code WarrenTester}.
+ *       of {@code WarrenTester}. Pass both {@code service -> service.database(dataSource).broker(uri)}.
  *   <li>For {@code cancel}, start one instance with a broker port on which nothing listens, and call
  *       {@code WarrenTemplate.cancelOrPreventSaga}. Copy the keys, because an unknown one is accepted too.
  *   <li>For {@code recover} and {@code finish}, start one instance normally, and pass {@code WarrenTemplate.warren()}

@@ -1,5 +1,8 @@
 package dev.warren.edge.beans;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import io.micronaut.runtime.graceful.GracefulShutdownCapable;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.scheduling.ScheduledExecutorTaskScheduler;
 import jakarta.annotation.PreDestroy;
@@ -16,7 +19,7 @@ import java.util.concurrent.Executors;
 @Singleton
 @Named(DatabaseJobs.SCHEDULER)
 @Requires(beans = ServiceHost.class)
-public final class DatabaseJobs extends ScheduledExecutorTaskScheduler {
+public final class DatabaseJobs extends ScheduledExecutorTaskScheduler implements GracefulShutdownCapable {
 
     public static final String SCHEDULER = "database-jobs";
 
@@ -30,7 +33,7 @@ public final class DatabaseJobs extends ScheduledExecutorTaskScheduler {
                 THREADS, worker -> Thread.ofVirtual().name(SCHEDULER).unstarted(() -> work(host, worker))));
     }
 
-    private DatabaseJobs(ExecutorService executor) {
+    DatabaseJobs(ExecutorService executor) {
         super(executor);
         this.executor = executor;
     }
@@ -43,6 +46,13 @@ public final class DatabaseJobs extends ScheduledExecutorTaskScheduler {
         }
         // After a shutdown, the worker only deregisters from its pool.
         worker.run();
+    }
+
+    /** A job that began while the beans are destroyed would create its bean again, and with it start the service. */
+    @Override
+    public CompletionStage<?> shutdownGracefully() {
+        executor.shutdown();
+        return CompletableFuture.completedFuture(null);
     }
 
     @PreDestroy
