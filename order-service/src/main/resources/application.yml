@@ -7,10 +7,6 @@ warren:
     # Stripe's events about a dispute contain its evidence, of up to 150,000 characters.
     routes: path=/webhooks/stripe to=payment-service max-upload=1MB
 
-messaging:
-  # An order with 100 lines and long names takes about 0.7 MB of the heap while its batch is committed.
-  batch-size: 64
-
 micronaut:
   application:
     name: order-service
