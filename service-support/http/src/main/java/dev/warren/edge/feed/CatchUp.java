@@ -1,7 +1,5 @@
 package dev.warren.edge.feed;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CountDownLatch;
 import com.rabbitmq.client.Connection;
 import dev.warren.edge.feed.IndexedScan.Entry;
 import dev.warren.internal.journal.JournalPosition;
@@ -15,6 +13,8 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
