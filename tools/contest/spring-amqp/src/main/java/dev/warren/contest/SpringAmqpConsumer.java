@@ -2,6 +2,10 @@ package dev.warren.contest;
 
 import java.util.HashSet;
 import java.util.List;
+
+import org.springframework.messaging.Message;
+import org.springframework.stereotype.Component;
+import org.springframework.context.annotation.Profile;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.amqp.core.BindingBuilder;
@@ -15,11 +19,8 @@ import org.springframework.amqp.support.converter.MessageConverter;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.messaging.Message;
 import org.springframework.messaging.handler.annotation.Header;
-import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -42,15 +43,11 @@ class SpringAmqpConsumer {
     public static void main(String[] arguments) throws Exception {
         ConsumerTurns.run((turn, database) -> new SpringApplicationBuilder(Application.class)
                 .properties(Map.of(
-                        "spring.rabbitmq.addresses",
-                        turn.brokerUri,
-                        "spring.rabbitmq.listener.simple.concurrency",
-                        turn.ordered ? 1 : turn.concurrency,
-                        "spring.rabbitmq.listener.simple.consumer-batch-enabled",
-                        batches(turn),
-                        "spring.rabbitmq.listener.simple.batch-size",
-                        batches(turn) ? turn.batchSize : 1))
-                .profiles(batches(turn) ? "batches" : "single")
+                        "spring.rabbitmq.addresses", turn.brokerUri,
+                        "spring.rabbitmq.listener.simple.concurrency", turn.ordered ? 1 : turn.concurrency,
+ "spring.rabbitmq.listener.simple.consumer-batch-enabled", batches(turn),
+ "spring.rabbitmq.listener.simple.batch-size", batches(turn) ? turn.batchSize : 1))
+ .profiles(batches(turn) ? "batches" : "single")
                 .initializers(context -> {
                     context.getBeanFactory().registerSingleton("dataSource", database);
                     context.getBeanFactory().registerSingleton("turn", turn);
@@ -104,11 +101,8 @@ class SpringAmqpConsumer {
         @RabbitListener(queues = QUEUE)
         @Transactional
         public void on(List<Message<OrderPlaced>> batch) {
-            String claim =
-                    "insert into inbox (message_id) select unnest(?::uuid[]) on conflict do nothing returning message_id::text";
-            String[] ids = batch.stream()
-                    .map(it -> it.getHeaders().get(AmqpHeaders.MESSAGE_ID, String.class))
-                    .toArray(String[]::new);
+            String claim = "insert into inbox (message_id) select unnest(?::uuid[]) on conflict do nothing returning message_id::text";
+            String[] ids = batch.stream().map(it -> it.getHeaders().get(AmqpHeaders.MESSAGE_ID, String.class)).toArray(String[]::new);
             var claimed = new HashSet<>(consumer.database.queryForList(claim, String.class, (Object) ids));
             for (int i = 0; i < ids.length; i++) {
                 if (claimed.remove(ids[i])) {
@@ -130,7 +124,7 @@ class SpringAmqpConsumer {
         Declarables topology(Turn turn) {
             var exchange = new TopicExchange(Contestant.EXCHANGE);
             var quorum = QueueBuilder.durable(QUEUE).quorum();
-            var queue = (turn.ordered ? quorum.singleActiveConsumer() : quorum).build();
+ var queue = (turn.ordered ? quorum.singleActiveConsumer() : quorum).build();
             return new Declarables(
                     exchange, queue, BindingBuilder.bind(queue).to(exchange).with(Contestant.EVENT));
         }

@@ -30,8 +30,7 @@ class WarrenStarterConsumer {
 
     public static void main(String[] arguments) throws Exception {
         ConsumerTurns.run((turn, database) -> new SpringApplicationBuilder(WarrenStarterConsumer.class)
-                .profiles("%s-%s-batch-%s"
-                        .formatted(turn.ordered ? "ordered" : "concurrency", turn.concurrency, turn.batchSize))
+                .profiles("%s-%s-batch-%s".formatted(turn.ordered ? "ordered" : "concurrency", turn.concurrency, turn.batchSize))
                 .properties(Map.of("spring.rabbitmq.addresses", turn.brokerUri))
                 .initializers(context -> {
                     context.getBeanFactory().registerSingleton("dataSource", database);

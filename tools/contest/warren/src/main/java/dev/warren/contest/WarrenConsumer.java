@@ -1,5 +1,6 @@
 package dev.warren.contest;
 
+import dev.warren.Event;
 import dev.warren.HandlerBuilder;
 import dev.warren.Warren;
 import java.time.Duration;
@@ -16,11 +17,7 @@ final class WarrenConsumer {
         ConsumerTurns.run((turn, database) -> Warren.service("shipping")
                 .database(database)
                 .broker(turn.brokerUri)
-                .event(OrderPlaced.class, Contestant.EVENT, event -> {
-                    if (turn.ordered) {
-                        event.ordered();
-                    }
-                })
+                .event(OrderPlaced.class, Contestant.EVENT, event -> { if (turn.ordered) { event.ordered(); } })
                 .handler(OrderPlaced.class, handler -> configure(handler, turn))
                 .start());
     }
