@@ -1,17 +1,14 @@
 package dev.warren.payments.provider.stripe;
 
+import com.stripe.Stripe;
 import com.stripe.StripeClient;
-import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.StripeException;
 import com.stripe.net.HttpClient;
-import com.stripe.net.HttpURLConnectionClient;
 import com.stripe.net.RequestOptions;
-import com.stripe.net.StripeRequest;
 import com.stripe.net.StripeResponse;
 import com.stripe.service.V1Services;
 import dev.warren.edge.support.Causes;
 import dev.warren.payments.provider.OutcomeUnknownException;
-import io.github.bucket4j.Bucket;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -35,6 +32,8 @@ public final class StripeApi {
     static {
         // The library writes the indexes of lists and the times of signatures with the digits of the default locale.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        // Otherwise each request also reports the duration of an earlier one to Stripe.
+        Stripe.enableTelemetry = false;
     }
 
     interface Write<T> {
@@ -57,7 +56,7 @@ public final class StripeApi {
     }
 
     public StripeApi(StripeSettings settings, Duration timeout) {
-        this(settings, timeout, new Paced(settings.requestsPerSecond()));
+        this(settings, timeout, new StripeHttp(settings.requestsPerSecond()));
     }
 
     public V1Services v1() {
@@ -162,30 +161,5 @@ public final class StripeApi {
             case "MGA" -> 0;
             default -> currency.getDecimalPlaces();
         };
-    }
-
-    /**
-     * Waits for its turn rather than be answered 429. Stripe allows an account 100 requests a second in live mode and
-     * 25 in test mode, and most endpoints 25 each. One limit of 25 for all endpoints stays within each of these.
-     */
-    private static final class Paced extends HttpURLConnectionClient {
-        private final Bucket turns;
-
-        Paced(int perSecond) {
-            turns = Bucket.builder()
-                    .addLimit(it -> it.capacity(1).refillGreedy(perSecond, Duration.ofSeconds(1)))
-                    .build();
-        }
-
-        @Override
-        public StripeResponse request(StripeRequest request) throws ApiConnectionException {
-            turns.asBlocking().consumeUninterruptibly(1);
-            try {
-                return super.request(request);
-            } catch (NullPointerException e) {
-                // How the library takes an error without a body, such as a proxy's 502.
-                throw new ApiConnectionException("Stripe returned an empty response", e);
-            }
-        }
     }
 }
