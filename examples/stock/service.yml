@@ -13,4 +13,4 @@ publishes: [order-approval.granted.v1, order-approval.refused.v1, stock.not-ship
 database: true
 # Maven keeps the copies of deleted and renamed files. mvn clean would also delete the jar that is running.
 build: rm -rf target/classes && mvn -q package -Dmaven.test.skip=true
-run: java -XX:TieredStopAtLevel=1 -jar target/stock-1.0-SNAPSHOT.jar
+run: java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/stock-1.0-SNAPSHOT.jar

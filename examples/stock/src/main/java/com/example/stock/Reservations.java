@@ -83,20 +83,27 @@ class Reservations {
      * @param items the ordered units of the tracked articles
      */
     void answer(Reservation order, Map<String, Long> items, @Nullable Refusal refusal) throws SQLException {
+        var skus = Sql.array("text", items.entrySet(), Map.Entry::getKey);
+        var quantities = Sql.array("bigint", items.entrySet(), Map.Entry::getValue);
+        boolean reserves = refusal == null && order.state() != State.SHIPPED;
+        if (reserves && order.revision() == 0) {
+            // Nearly every order reserves all its units, which takes one statement instead of four.
+            String reserve = """
+                    with answered as (
+                        update reservations set answered = true, state = 'RESERVED' where order_id = ? returning order_id
+                    ), items as (
+                        insert into reservation_items select * from answered, unnest(?::text[], ?::bigint[]) returning *
+                    ) update articles set reserved = reserved + quantity from items where items.sku = articles.sku""";
+            Sql.update(transaction, reserve, order.id(), skus, quantities);
+            return;
+        }
         String sql = """
                 with answered as (update reservations set answered = true where order_id = ? returning order_id)
                 insert into reservation_items select * from answered, unnest(?::text[], ?::bigint[])""";
-        var skus = List.copyOf(items.keySet());
-        Sql.update(
-                transaction,
-                sql,
-                order.id(),
-                Sql.array("text", skus, sku -> sku),
-                Sql.array("bigint", skus, items::get));
+        Sql.update(transaction, sql, order.id(), skus, quantities);
         if (refusal != null) {
             refuse(order, refusal);
         }
-        boolean reserves = refusal == null && order.state() != State.SHIPPED;
         enter(order, reserves ? State.RESERVED : order.state(), List.of());
     }
 
