@@ -89,17 +89,17 @@ public record StripePart(Home home) {
         if (state.tls()) {
             options.addFirst("@" + home.certificates().jvmOptions());
         }
-        return start(options, port, state.url(Service.ORDER), folder(), home.log("stripe"));
+        return start(options, port, state.url(Service.PAYMENT), folder(), home.log("stripe"));
     }
 
     /**
      * Starts one that outlives this JVM, and returns once its port answers.
      *
      * @param jvmOptions they include the class path
-     * @param shop the URL of the service that receives the webhooks
+     * @param payments the URL of payment-service, which gets the webhooks directly, as it does on a server
      * @param folder where it keeps its events
      */
-    public static RunningProcess start(List<String> jvmOptions, int port, String shop, Path folder, Path log) {
+    public static RunningProcess start(List<String> jvmOptions, int port, String payments, Path folder, Path log) {
         var arguments = new ArrayList<>(jvmOptions);
         // It keeps about 10 KB for each payment, and a benchmark makes 100,000.
         arguments.addAll(List.of(
@@ -107,7 +107,7 @@ public record StripePart(Home home) {
                 "-XX:+UseSerialGC",
                 StripeStandIn.class.getName(),
                 Integer.toString(port),
-                shop + "/webhooks/stripe",
+                payments + "/webhooks/stripe",
                 folder.resolve("events.jsonl").toString()));
         RunningProcess process = Detached.start(Jvm.command(arguments), Path.of("."), Map.of(), log);
         PrivateFile.writeJson(folder.resolve("process.json"), process);

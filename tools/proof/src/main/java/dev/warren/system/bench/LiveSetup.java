@@ -39,7 +39,7 @@ final class LiveSetup {
     }
 
     /** Starts each fake in a separate process, so that its CPU time can be reported separately. */
-    void startFakes(URI orders, BiConsumer<String, RunningProcess> started) {
+    void startFakes(URI payments, BiConsumer<String, RunningProcess> started) {
         String classPath = System.getProperty("java.class.path");
         Path logs = folder.resolve("logs");
         started.accept(
@@ -50,7 +50,7 @@ final class LiveSetup {
                 StripePart.start(
                         List.of("-cp", classPath),
                         stripe.getPort(),
-                        orders.toString(),
+                        payments.toString(),
                         folder,
                         logs.resolve("stripe.log")));
     }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 final class OwnSystem implements AutoCloseable {
     private static final String ORDERS = "order-service";
+    private static final String PAYMENTS = "payment-service";
     private static final String SESSIONS = """
             from pg_stat_activity
             where datname = current_database() and backend_type = 'client backend' and usename <> current_user""";
@@ -84,9 +85,9 @@ final class OwnSystem implements AutoCloseable {
         deployment.restartDatabase();
         proxies = Optional.of(new DatabaseProxies(services, deployment.servers().databasePort()));
         PrivateFile.createFolders(folder.resolve("logs"));
-        int ordersPort = Ports.anyFree();
-        liveSetup.ifPresent(it -> it.startFakes(ServiceInstance.uri(ordersPort), processes::add));
-        services.forEach(service -> launch(service, service.equals(ORDERS) ? ordersPort : Ports.anyFree()));
+        int paymentsPort = Ports.anyFree();
+        liveSetup.ifPresent(it -> it.startFakes(ServiceInstance.uri(paymentsPort), processes::add));
+        services.forEach(service -> launch(service, service.equals(PAYMENTS) ? paymentsPort : Ports.anyFree()));
         awaitReady();
     }
 
