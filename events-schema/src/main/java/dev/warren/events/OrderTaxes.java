@@ -7,7 +7,8 @@ import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to order-service for the tax of these orders, by rate.
+ * A request to order-service for the tax of these orders, by rate. If the orders have so many rates and returns that the
+ * reply would exceed about 1 MB, the request fails with {@code BAD_REQUEST}. A request for one order never does.
  *
  * @since 0.1.0
  */

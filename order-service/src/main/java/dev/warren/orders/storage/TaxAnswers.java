@@ -9,6 +9,8 @@ import dev.warren.events.OrderTaxes.OfReturn;
 import dev.warren.events.ReturnedUnits;
 import dev.warren.events.TaxAmount;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.requests.RequestException;
+import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.Purchase;
@@ -26,20 +28,39 @@ import org.joda.money.Money;
 @Singleton
 public final class TaxAnswers {
 
+    /** About 1 MB of JSON. An order with 100 rates and 50 returns has half as many, and a usual order has six. */
+    private static final int MOST_AMOUNTS = 22_000;
+
     private final Orders orders;
 
     TaxAnswers(Orders orders) {
         this.orders = orders;
     }
 
-    /** Reads page by page, so that only a few large orders are in the heap at once. */
+    /**
+     * Reads page by page, so that only a few large orders are in the heap at once.
+     *
+     * @throws RequestException {@code BAD_REQUEST} if the reply would be too large
+     */
     public OrderTaxes.Found of(OrderTaxes question) throws SQLException {
         var asked = OrderFilter.ALL.among(Condition.of("id = any(?)", Sql.ids(question.orderIds())));
         var answers = new ArrayList<OfOrder>();
         Optional<UUID> below = Optional.empty();
+        int amounts = 0;
         while (true) {
             Page<Order> page = orders.page(asked, below, OrderTaxes.MOST_ORDERS);
-            page.items().forEach(it -> answers.add(ofOrder(it)));
+            for (Order order : page.items()) {
+                if (amounts > MOST_AMOUNTS) {
+                    throw new RequestException(
+                            Reason.BAD_REQUEST,
+                            "the reply for %s orders would have more than %s amounts. Ask for fewer orders"
+                                    .formatted(question.orderIds().size(), MOST_AMOUNTS));
+                }
+                OfOrder answer = ofOrder(order);
+                answers.add(answer);
+                amounts +=
+                        (answer.taxes().size() + 1) * (3 + 2 * answer.returns().size());
+            }
             if (page.nextCursor() == null) {
                 return new OrderTaxes.Found(answers);
             }

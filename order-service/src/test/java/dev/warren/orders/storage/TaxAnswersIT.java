@@ -2,6 +2,7 @@ package dev.warren.orders.storage;
 
 import static dev.warren.orders.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.ExactRate;
 import dev.warren.events.OrderTaxes;
@@ -11,6 +12,7 @@ import dev.warren.events.ReturnedUnits;
 import dev.warren.events.TaxAmount;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
+import dev.warren.messaging.requests.RequestException;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
@@ -18,6 +20,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +89,29 @@ class TaxAnswersIT {
         assertThat(new TaxAnswers(orders).of(new OrderTaxes(ids)).orders())
                 .map(OfOrder::orderId)
                 .isEqualTo(ids);
+    }
+
+    @Test
+    void a_reply_with_too_many_rates_is_refused_and_one_for_fewer_orders_is_not() throws SQLException {
+        String items = IntStream.rangeClosed(1, 100)
+                .mapToObj(rate -> """
+                        {"sku":"TEA","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"},"taxRate":"0.%04d"}""".formatted(rate))
+                .collect(Collectors.joining(",", "[", "]"));
+        DATABASE.executeAsOwner("""
+                insert into orders (id, user_id, total_minor, status, items, currency, payment_method, placed_at,
+                    sequence, updated_at)
+                select lpad(to_hex(n), 32, '0')::uuid, lpad('1', 32, '0')::uuid, 10000, 'CONFIRMED', '%s', 'EUR',
+                    'pm_card_visa', now(), 3, now()
+                from generate_series(1, 100) n""".formatted(items));
+        List<UUID> ids =
+                LongStream.rangeClosed(1, 100).mapToObj(n -> new UUID(0, n)).toList();
+        var answers = new TaxAnswers(new Orders(DATABASE));
+
+        assertThatThrownBy(() -> answers.of(new OrderTaxes(ids)))
+                .isInstanceOf(RequestException.class)
+                .hasMessageStartingWith("BAD_REQUEST")
+                .hasMessageEndingWith("Ask for fewer orders");
+        assertThat(answers.of(new OrderTaxes(ids.subList(0, 50))).orders()).hasSize(50);
     }
 
     private static Money eur(String amount) {

@@ -3,7 +3,6 @@ package dev.warren.payments.export;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.warren.edge.paging.Days;
-import dev.warren.events.OrderTaxes;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.storage.TimeRange;
@@ -69,12 +68,12 @@ final class Movements {
     }
 
     /**
-     * Returns the next movements on these days, oldest first, and no more than one request for their tax can name.
+     * Returns the next movements on these days, oldest first.
      *
      * @param days with a first and a last day
      * @param last the last movement of the previous page; null for the source's first page
      */
-    List<Movement> page(Source source, Days days, @Nullable Movement last) throws SQLException {
+    List<Movement> page(Source source, Days days, @Nullable Movement last, int limit) throws SQLException {
         var times = TimeRange.of(days);
         UUID after = last == null ? days.first() : last.id();
         return switch (source) {
@@ -84,9 +83,9 @@ final class Movements {
                         last == null ? times.start() : last.time(),
                         last == null ? LOWEST : last.id(),
                         times.end(),
-                        OrderTaxes.MOST_ORDERS);
-            case REFUNDS -> select(PAGE_OF_REFUNDS, after, days.end(), OrderTaxes.MOST_ORDERS);
-            case CHARGEBACKS -> select(PAGE_OF_CHARGEBACKS, after, days.end(), OrderTaxes.MOST_ORDERS);
+                        limit);
+            case REFUNDS -> select(PAGE_OF_REFUNDS, after, days.end(), limit);
+            case CHARGEBACKS -> select(PAGE_OF_CHARGEBACKS, after, days.end(), limit);
         };
     }
 

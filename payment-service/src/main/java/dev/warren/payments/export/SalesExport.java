@@ -1,6 +1,7 @@
 package dev.warren.payments.export;
 
 import dev.warren.edge.paging.Days;
+import dev.warren.events.OrderTaxes;
 import dev.warren.events.OrderTaxes.OfOrder;
 import dev.warren.payments.export.Movements.Source;
 import io.micronaut.scheduling.TaskExecutors;
@@ -14,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,9 @@ public final class SalesExport {
         private final Deque<Source> sources = new ArrayDeque<>(List.of(Source.values()));
         private @Nullable Movement last;
 
+        /** It shrinks while the orders have too many rates and returns for one reply. */
+        private int pageSize = OrderTaxes.MOST_ORDERS;
+
         Pages(Days days, ZoneId zone) {
             this.days = days;
             this.zone = zone;
@@ -77,22 +82,28 @@ public final class SalesExport {
         /** Returns the lines of the next page, or an empty text at the end. Blocks. */
         String next() throws SQLException, IOException {
             while (!sources.isEmpty()) {
-                List<Movement> page = movements.page(sources.getFirst(), days, last);
-                if (!page.isEmpty()) {
-                    last = page.getLast();
-                    return lines(sources.getFirst(), page);
+                List<Movement> page = movements.page(sources.getFirst(), days, last, pageSize);
+                if (page.isEmpty()) {
+                    sources.removeFirst();
+                    last = null;
+                    continue;
                 }
-                sources.removeFirst();
-                last = null;
+                List<UUID> orderIds =
+                        page.stream().map(Movement::orderId).distinct().toList();
+                Optional<Map<UUID, OfOrder>> orders = taxes.of(orderIds);
+                if (orders.isPresent()) {
+                    last = page.getLast();
+                    pageSize = Math.min(pageSize + 1 + pageSize / 4, OrderTaxes.MOST_ORDERS);
+                    boolean areSales = sources.getFirst() == Source.PAYMENTS;
+                    return lines(page, areSales ? Map.of() : movements.reversals(orderIds), orders.get());
+                }
+                pageSize = page.size() / 2;
             }
             return "";
         }
 
-        private String lines(Source source, List<Movement> page) throws SQLException, IOException {
-            List<UUID> orderIds =
-                    page.stream().map(Movement::orderId).distinct().toList();
-            Map<UUID, List<Movement>> reversals = source == Source.PAYMENTS ? Map.of() : movements.reversals(orderIds);
-            Map<UUID, OfOrder> orders = taxes.of(orderIds);
+        private String lines(List<Movement> page, Map<UUID, List<Movement>> reversals, Map<UUID, OfOrder> orders)
+                throws IOException {
             var lines = new StringBuilder();
             for (Movement movement : page) {
                 OfOrder order = orders.get(movement.orderId());

@@ -9,6 +9,8 @@ import dev.warren.events.OrderTaxes;
 import dev.warren.events.OrderTaxes.OfOrder;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Request;
+import dev.warren.messaging.requests.RequestException;
+import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
@@ -16,6 +18,7 @@ import io.micronaut.context.annotation.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -42,13 +45,19 @@ final class TaxLookup {
     /**
      * Returns the orders that order-service knows, by their ids. Blocks for at most five seconds.
      *
-     * @throws UnavailableException if the request fails for any reason
+     * @return empty if the reply for these orders would be too large
+     * @throws UnavailableException if the request fails for any other reason
      */
-    Map<UUID, OfOrder> of(List<UUID> orderIds) {
+    Optional<Map<UUID, OfOrder>> of(List<UUID> orderIds) {
         try {
-            return requests.ask(TAXES, new OrderTaxes(orderIds), DEADLINE).join().orders().stream()
-                    .collect(toMap(OfOrder::orderId, it -> it));
+            return Optional.of(requests.ask(TAXES, new OrderTaxes(orderIds), DEADLINE).join().orders().stream()
+                    .collect(toMap(OfOrder::orderId, it -> it)));
         } catch (CompletionException failure) {
+            if (orderIds.size() > 1
+                    && failure.getCause() instanceof RequestException it
+                    && it.reason() == Reason.BAD_REQUEST) {
+                return Optional.empty();
+            }
             log.warn("An export failed, because order-service did not return the tax: {}", failure.getMessage());
             throw new UnavailableException("order-service did not reply", Duration.ofSeconds(2), failure.getCause());
         }

@@ -220,7 +220,7 @@ class MovementsIT {
 
     private List<Movement> all(Source source, Days days) throws SQLException {
         var all = new ArrayList<Movement>();
-        while (all.addAll(movements.page(source, days, all.isEmpty() ? null : all.getLast()))) {
+        while (all.addAll(movements.page(source, days, all.isEmpty() ? null : all.getLast(), 200))) {
             assertThat(all.size()).isLessThan(10_000);
         }
         return all;

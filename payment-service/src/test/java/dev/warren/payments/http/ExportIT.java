@@ -13,6 +13,7 @@ import dev.warren.local.TestClient.Answer;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.requests.RequestException;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.Infrastructure;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
@@ -49,6 +50,7 @@ class ExportIT {
             ExactRate.parse("0.19"), Money.parse("EUR 30.00"), Money.parse("EUR 5.70"), Money.parse("EUR 35.70"));
 
     private final AtomicInteger ordersUntilOutage = new AtomicInteger(Integer.MAX_VALUE);
+    private volatile int largestReply = Integer.MAX_VALUE;
 
     @AutoClose
     private final StripeStandIn stripe = new StripeStandIn();
@@ -57,7 +59,7 @@ class ExportIT {
     private final Infrastructure surroundings = new Infrastructure();
 
     @AutoClose
-    private final TaxReplies taxes = new TaxReplies(surroundings.vhost(), this::taxOf);
+    private final TaxReplies taxes = new TaxReplies(surroundings.vhost(), this::taxesOf);
 
     private final RunningService service = surroundings.startService(stripe.settings());
     private final TestClient client = service.client();
@@ -78,6 +80,25 @@ class ExportIT {
     @AfterEach
     void endOutage() {
         ordersUntilOutage.set(Integer.MAX_VALUE);
+        largestReply = Integer.MAX_VALUE;
+    }
+
+    private List<OfOrder> taxesOf(List<UUID> orders) {
+        if (orders.size() > largestReply) {
+            throw new RequestException(RequestException.Reason.BAD_REQUEST, "Ask for fewer orders");
+        }
+        return orders.stream().map(this::taxOf).toList();
+    }
+
+    @Test
+    void orders_that_are_too_large_for_one_reply_give_the_same_file() {
+        String usual = client.get(JANUARY).text();
+
+        largestReply = 7;
+        assertThat(client.get(JANUARY).text()).isEqualTo(usual);
+
+        largestReply = 0;
+        assertThat(client.get(JANUARY).status()).isEqualTo(503);
     }
 
     private OfOrder taxOf(UUID order) {

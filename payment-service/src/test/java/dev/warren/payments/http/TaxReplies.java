@@ -33,7 +33,7 @@ final class TaxReplies implements AutoCloseable {
     private final BrokerConnections links;
     private final RequestServer server;
 
-    TaxReplies(TestVhost vhost, Function<UUID, OfOrder> orders) {
+    TaxReplies(TestVhost vhost, Function<List<UUID>, List<OfOrder>> orders) {
         vhost.admin()
                 .importDefinitions(TestInfrastructure.withoutUsers(
                         Definitions.of(vhost.name(), List.of(SERVICE), Set.of(), Set.of())));
@@ -46,8 +46,7 @@ final class TaxReplies implements AutoCloseable {
                 new Formats(ContractModule.forEvents()),
                 List.of(new Answer<>(
                         EventContract.request(Catalogue.ORDER_TAXES),
-                        asked -> new OrderTaxes.Found(
-                                asked.orderIds().stream().map(orders).toList()))),
+                        asked -> new OrderTaxes.Found(orders.apply(asked.orderIds())))),
                 new RequestSettings(1, 4),
                 Tracing.none());
         server.start();
