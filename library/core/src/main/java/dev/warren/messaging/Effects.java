@@ -23,6 +23,15 @@ public interface Effects<I, F> {
     I perform(F effect);
 
     /**
+     * Estimates the memory that an effect holds, in bytes. Implement it if effects can be so large that
+     * {@code messaging.effect-backlog} of them might not fit into the heap. The service stops consuming while its
+     * running and queued effects hold a sixteenth of the heap. The default returns 0.
+     */
+    default long bytes(F effect) {
+        return 0;
+    }
+
+    /**
      * Returns a short name for the system that is called, for logs, metrics and health. The default is {@code outside}.
      */
     default String dependency() {

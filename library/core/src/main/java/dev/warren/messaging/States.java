@@ -29,6 +29,16 @@ public interface States<K, S, I> {
     Map<K, S> load(Connection transaction, Collection<I> inputs) throws SQLException;
 
     /**
+     * Estimates the stored size, in bytes, of the states that the inputs would load or create. Implement it if a state
+     * can be so large that a whole batch might not fit into the heap. Warren calls it before {@link #load} for batches
+     * of more than 16 inputs, and decides about at most 16 at a time if the result exceeds 2 MB. Do not lock or change
+     * rows. The default returns 0.
+     */
+    default long bytes(Connection transaction, Collection<I> inputs) throws SQLException {
+        return 0;
+    }
+
+    /**
      * Stores the changed states. Insert new states without {@code on conflict}. If another instance inserted the same
      * key first, the unique violation rolls back the batch, and Warren calls the decider again with the stored state.
      */

@@ -23,8 +23,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,7 @@ class RoundTripsIT {
 
     private final UUID tally = TallyWorld.aTally();
     private final UUID other = TallyWorld.aTally();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Channel channel = Forwarding.to(this, Channel.class, call -> switch (call.name()) {
         case "hashCode" -> 1;
         case "isOpen" -> true;
@@ -76,6 +79,30 @@ class RoundTripsIT {
         assertThat(world.books.outbox()).isEqualTo(39);
     }
 
+    @Test
+    void a_batch_of_large_states_is_decided_in_parts_and_each_input_once() throws Exception {
+        try (var service = world.service()) {
+            service.path.migrate();
+        }
+        Tallies.LARGE.add(tally);
+        try (var pool = world.surroundings.database()) {
+            var loop = loop(Transactions.of(pool));
+            for (UUID each : List.of(other, tally)) {
+                roundTrips(
+                        loop,
+                        Stream.generate(() -> world.asked(each, 1)).limit(40).toArray(Message[]::new));
+            }
+        }
+
+        var batches = meters.get("warren.batch.size").summary();
+        assertThat(batches.count())
+                .as("one batch of 40, and parts of 16, 16 and 8")
+                .isEqualTo(4);
+        assertThat(world.books.total(other)).isEqualTo(40);
+        assertThat(world.books.total(tally)).isEqualTo(40);
+        assertThat(world.books.outbox()).isEqualTo(80);
+    }
+
     /** Without the pool's validation, which depends on how much time has passed. */
     private static DataSource always(Connection connection) {
         var kept = Forwarding.to(
@@ -98,7 +125,7 @@ class RoundTripsIT {
                         Database.of(transactions),
                         unconfirmed,
                         new Machine.Real(Clock.fixed(Instant.now(), ZoneOffset.UTC), Tracing.none()),
-                        new SimpleMeterRegistry()));
+                        meters));
         loop.open();
         loop.round(Duration.ZERO);
         return loop;

@@ -26,6 +26,9 @@ final class Tallies implements States<UUID, Tally, TallyInput> {
     /** Loading these fails without an SQLSTATE, which no trigger can cause. */
     static final Set<UUID> UNREADABLE = ConcurrentHashMap.newKeySet();
 
+    /** These count as 100 kB each. */
+    static final Set<UUID> LARGE = ConcurrentHashMap.newKeySet();
+
     private static final Table<Tally> TALLIES = new Table<>(
             "tallies",
             row -> new Tally(row.id("id"), row.number("total"), row.number("version"), row.time("deadline")),
@@ -41,6 +44,12 @@ final class Tallies implements States<UUID, Tally, TallyInput> {
             throw new SQLException("the tally is unreadable");
         }
         return TALLIES.lock(transaction, ids).stream().collect(Collectors.toMap(Tally::id, tally -> tally));
+    }
+
+    @Override
+    public long bytes(Connection transaction, Collection<TallyInput> inputs) {
+        return 100_000
+                * inputs.stream().map(TallyInput::tally).filter(LARGE::contains).count();
     }
 
     @Override

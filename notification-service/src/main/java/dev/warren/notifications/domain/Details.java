@@ -1,5 +1,6 @@
 package dev.warren.notifications.domain;
 
+import dev.warren.events.OrderItem;
 import dev.warren.events.OrderLine;
 import dev.warren.events.ShippedUnits;
 import dev.warren.events.Tracking;
@@ -31,6 +32,12 @@ public record Details(
         if (lines != null && lines.stream().anyMatch(it -> it.kind() == OrderLine.Kind.UNRECOGNIZED)) {
             lines = null;
         }
+    }
+
+    /** Estimates the size of an email with these details and items, if every SKU and name is the longest possible. */
+    public long bytes(List<OrderItem> items) {
+        return 300L * (items.size() + (shipment == null ? 0 : shipment.items().size()))
+                + 900L * (lines == null ? 0 : lines.size());
     }
 
     static Details of(@Nullable String reference, @Nullable String locale) {

@@ -19,6 +19,7 @@ import dev.warren.notifications.domain.Notification;
 import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationInput.AboutOrder;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
+import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
 import dev.warren.notifications.domain.Recipient;
 import jakarta.inject.Singleton;
@@ -55,6 +56,10 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
     private static final String DUE = """
             select order_id, user_id, template, serial from notifications
             where status in ('WAITING_FOR_ADDRESS', 'SENDING') and deadline <= ? order by deadline limit ?""";
+
+    private static final String BYTES = """
+            select coalesce(sum(coalesce(octet_length(items), 0) + coalesce(octet_length(details), 0)), 0) as bytes
+            from notifications where notification_id = any(?)""";
 
     private static final String POSTPONE = """
             update notifications set deadline = deadline + make_interval(secs => ?)
@@ -105,6 +110,24 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
                 .forEach((user, theirs) -> recipients.computeIfPresent(
                         user, (id, it) -> new Recipient(id, it.contact(), Map.copyOf(theirs))));
         return recipients;
+    }
+
+    /** Every input about an order loads its confirmation, which is its largest email. */
+    @Override
+    public long bytes(Connection transaction, Collection<NotificationInput> inputs) throws SQLException {
+        var stored = new HashSet<UUID>();
+        long bytes = 0;
+        for (var input : inputs) {
+            if (input instanceof OrderConfirmed it) {
+                bytes += it.details().bytes(it.items());
+            }
+            if (input instanceof AboutOrder it) {
+                it.touches().forEach(id -> stored.add(id.value()));
+            }
+        }
+        return bytes
+                + Sql.select(transaction, BYTES, row -> row.number("bytes"), Sql.ids(stored))
+                        .getFirst();
     }
 
     @Override

@@ -95,6 +95,11 @@ public final class Notifier implements Effects<NotificationInput, Notify> {
     }
 
     @Override
+    public long bytes(Notify effect) {
+        return effect.notice().details().bytes(effect.notice().items());
+    }
+
+    @Override
     public String dependency() {
         return channel.dependency();
     }

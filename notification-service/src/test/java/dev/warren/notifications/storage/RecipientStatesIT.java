@@ -47,6 +47,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -126,6 +127,18 @@ class RecipientStatesIT {
 
         assertThat(load(new NotificationInput.DeadlinePassed(ORDER, ADA, shipment.topic())))
                 .isEqualTo(saved);
+    }
+
+    @Test
+    void the_size_of_a_batch_counts_the_stored_confirmations_and_the_new_ones() throws SQLException {
+        var items = Collections.nCopies(100, new OrderItem("TEA", 1, Fixtures.TOTAL));
+        assertThat(states.bytes(connection, List.of(new OrderConfirmed(ORDER, ADA, Fixtures.TOTAL, items))))
+                .isEqualTo(30_000);
+
+        save(null, adaWithAddress(sending(CONFIRMATION)));
+        Sql.update(connection, "update notifications set items = rpad('[]', 50000), details = rpad('{}', 20000)");
+        assertThat(states.bytes(connection, List.of(Fixtures.cancelled(CancellationReason.BY_CUSTOMER))))
+                .isEqualTo(70_000);
     }
 
     @Test

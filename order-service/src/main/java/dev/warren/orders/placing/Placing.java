@@ -29,6 +29,7 @@ public final class Placing {
     private final RepeatedOrder repeated;
     private final NoArgGenerator ids;
     private final IdempotentOrders orders;
+    private final LargeOrders largeOrders = new LargeOrders();
 
     Placing(
             CheckoutRules rules,
@@ -72,14 +73,18 @@ public final class Placing {
         openOrders.requireRoom();
         String key = idempotencyKey.get();
         request.requireWithinLimits();
+        Placed placed = largeOrders.place(request.items().size(), () -> placeOnce(request, key, isCustomer));
+        PriceOverrides.logAuthor(request, operator, placed.order().id());
+        return placed;
+    }
 
+    private Placed placeOnce(OrderRequest request, @Nullable String key, boolean isCustomer) {
         // The submission finds a used key without a query of its own, but only after an address has been stored.
         Optional<Placed> earlier = request.deliveryAddress() == null ? Optional.empty() : replay(request, key);
         Placed placed = earlier.orElseGet(() -> submit(request, key, isCustomer));
         if (placed.isReplay()) {
             repeated.requireSame(request, placed.order().purchase());
         }
-        PriceOverrides.logAuthor(request, operator, placed.order().id());
         return placed;
     }
 

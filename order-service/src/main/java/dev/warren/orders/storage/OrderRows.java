@@ -103,6 +103,11 @@ final class OrderRows {
                     column("updated_at", "timestamptz", it -> it.progress().updatedAt()))
             .withSteps();
 
+    /** The size of a row in SQL. PostgreSQL knows the length of a long text without reading it. */
+    static final String BYTES = """
+            octet_length(items) + coalesce(octet_length(placed), 0) + coalesce(octet_length(details), 0)
+                + coalesce(octet_length(history), 0)""";
+
     private OrderRows() {}
 
     private static Column<Order> ofPurchase(String name, String type, Function<Purchase, ?> value) {

@@ -38,6 +38,12 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
             "select ?::uuid as asked_id, %s from orders where user_id = ? and idempotency_key = ?"
                     .formatted(OrderRows.TABLE.names());
 
+    private static final String BYTES =
+            "select coalesce(sum(%s), 0) as bytes from orders where id = any(?)".formatted(OrderRows.BYTES);
+
+    /** With the longest SKU and name. */
+    private static final int LINE_BYTES = 1_200;
+
     private static final String DUE = "select id from orders where deadline <= ? order by deadline limit ?";
 
     /** In key order, as batches of other instances lock them. */
@@ -75,6 +81,24 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
         placedBefore(transaction, keyed).forEach(found -> orders.put(found.getKey(), found.getValue()));
         locked.get().forEach(order -> orders.putIfAbsent(order.id(), order));
         return orders;
+    }
+
+    @Override
+    public long bytes(Connection transaction, Collection<OrderInput> inputs) throws SQLException {
+        var stored = new ArrayList<UUID>();
+        long bytes = 0;
+        for (OrderInput input : inputs) {
+            if (input instanceof PlaceOrder order) {
+                bytes += (long) LINE_BYTES * order.purchase().lines().size();
+            } else {
+                stored.add(input.orderId().value());
+            }
+        }
+        return stored.isEmpty()
+                ? bytes
+                : bytes
+                        + Sql.select(transaction, BYTES, row -> row.number("bytes"), Sql.ids(stored))
+                                .getFirst();
     }
 
     /** The orders that have the same idempotency keys, by the id of the new order. */

@@ -34,13 +34,10 @@ public final class Orders {
     /** An order can be a thousand times as large as a usual one, and a page needs several times its size in the heap. */
     private static final int PAGE_BYTES = 1_000_000;
 
-    /** PostgreSQL knows the length of a long text without reading it. */
     private static final String PAGE = """
             select %s, next_id is not null as has_next from (
                 select *, sum(bytes) over newer - bytes as bytes_before, lead(id) over newer as next_id from (
-                    select *, octet_length(items) + coalesce(octet_length(placed), 0)
-                        + coalesce(octet_length(details), 0) + coalesce(octet_length(history), 0) as bytes
-                    from orders where %s order by id desc limit %s) as newest
+                    select *, %s as bytes from orders where %s order by id desc limit %s) as newest
                 window newer as (order by id desc)) as sized
             where bytes_before < %s order by id desc limit %s""";
 
@@ -87,7 +84,7 @@ public final class Orders {
         Condition newest = newest(filter.between(null, below.orElse(null)), limit + 1);
         List<Listed> rows = Sql.select(
                 database,
-                PAGE.formatted(OrderRows.TABLE.names(), newest.sql(), limit + 1, PAGE_BYTES, limit),
+                PAGE.formatted(OrderRows.TABLE.names(), OrderRows.BYTES, newest.sql(), limit + 1, PAGE_BYTES, limit),
                 row -> new Listed(OrderRows.read(row), row.flag("has_next")),
                 newest.values().toArray());
         List<Order> orders = rows.stream().map(Listed::order).toList();

@@ -146,6 +146,16 @@ class OrderStatesIT {
     }
 
     @Test
+    void the_size_of_a_batch_counts_the_stored_orders_and_the_new_ones() throws SQLException {
+        insert(anOrderAwaitingCredit());
+        Sql.update(connection, "update orders set items = rpad(items, 50000), details = rpad('{}', 20000)");
+        Purchase fresh = aPurchase();
+
+        assertThat(states.bytes(connection, List.of(new DeadlinePassed(ORDER), new PlaceOrder(fresh))))
+                .isEqualTo(70_000 + 1_200L * fresh.lines().size());
+    }
+
+    @Test
     void an_order_of_a_release_that_knew_no_tax_is_loaded_as_untaxed() throws SQLException {
         insert(anOrderAwaitingCredit());
         try (var statement = connection.createStatement()) {

@@ -96,17 +96,29 @@ final class BatchExecution<I, S> {
                     outcomes.meters.collisions.increment();
                 }
                 if (verdict.action() == Action.FAIL) {
-                    if (!(e instanceof BatchTooLargeException)) {
+                    if (e instanceof BatchTooLargeException) {
+                        finishInParts(batch);
+                    } else {
                         log.warn(
                                 "A batch of {} inputs failed, so each input is retried separately: {}",
                                 batch.size(),
                                 Failures.reason(e));
+                        finishOneByOne(batch);
                     }
-                    finishOneByOne(batch);
                     finishDeadlines(due ? room(batch) : 0);
                     return;
                 }
             }
+        }
+    }
+
+    private void finishInParts(List<BatchInput<I, S>> items) throws InterruptedException {
+        if (items.size() <= BatchTransaction.SMALL_BATCH) {
+            finishOneByOne(items);
+            return;
+        }
+        for (int from = 0; from < items.size(); from += BatchTransaction.SMALL_BATCH) {
+            finishTogether(items.subList(from, Math.min(items.size(), from + BatchTransaction.SMALL_BATCH)), false);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.warren.internal.decider;
 
-/** The states of a batch would take too much memory, so each input is decided separately. */
+/** The states of a batch would take too much memory, so its inputs are decided in smaller groups. */
 public final class BatchTooLargeException extends RuntimeException {
 
     public BatchTooLargeException() {

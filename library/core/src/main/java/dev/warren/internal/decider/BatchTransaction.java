@@ -41,6 +41,12 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         DeadlineWatch<S, I> watch) {
     private static final Logger log = LoggerFactory.getLogger(BatchLoop.class);
 
+    /** So many inputs are decided together without asking for their size, which may cost a query. */
+    static final int SMALL_BATCH = 16;
+
+    /** As rows, objects and events, the states of a batch take about six times their stored size. */
+    private static final long MOST_BYTES = 2_000_000;
+
     /** @param room how many deadlines that have passed by now may join the batch */
     void commit(List<BatchInput<I, S>> batch, int room, Instant now) throws SQLException {
         if (batch.isEmpty() && room == 0) {
@@ -76,6 +82,9 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         // Otherwise a new inbox row has started the lease. Asking would cost a pipelined batch a round trip.
         if (!inputs.isEmpty() && (states.isPipelined() || fresh.get().isEmpty())) {
             TransactionLease.begin(transaction);
+        }
+        if (inputs.size() > SMALL_BATCH && states.bytes(transaction, inputs) > MOST_BYTES) {
+            throw new BatchTooLargeException();
         }
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);

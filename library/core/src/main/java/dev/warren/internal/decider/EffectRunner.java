@@ -1,5 +1,6 @@
 package dev.warren.internal.decider;
 
+import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.MessagingConfiguration;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,12 @@ public final class EffectRunner<I, F> {
     private static final Logger log = LoggerFactory.getLogger(EffectRunner.class);
 
     private static final String FAILED = "failed";
+
+    /** No more deliveries are taken beyond this memory. */
+    private static final long ROOM = Runtime.getRuntime().maxMemory() / 16;
+
+    /** The last batch can add the effects of all large deliveries. Further effects are left to their deadlines. */
+    private static final long MOST_BYTES = ROOM + MessageSize.room();
 
     private static final Duration[] TIMES = LongStream.of(10, 50, 250, 1_000, 5_000, 30_000)
             .mapToObj(Duration::ofMillis)
@@ -55,6 +63,9 @@ public final class EffectRunner<I, F> {
 
     /** The most effects under way and waiting; one more is left to the deadline of its state. */
     private final int backlog;
+
+    /** The memory of the effects that are running or queued. */
+    private final AtomicLong bytes = new AtomicLong();
 
     private final Set<F> underWay = ConcurrentHashMap.newKeySet();
 
@@ -104,7 +115,11 @@ public final class EffectRunner<I, F> {
      * be probed with gets something.
      */
     public boolean hasRoom() {
-        return dependency.isUp() ? pending() < (backlog + 1) / 2 : waiting.isEmpty() && dependency.awaitsProbe();
+        return dependency.isUp() ? isHalfEmpty() : waiting.isEmpty() && dependency.awaitsProbe();
+    }
+
+    private boolean isHalfEmpty() {
+        return pending() < (backlog + 1) / 2 && bytes.get() < ROOM;
     }
 
     /** Why no more may be asked for now, or null; asked by whoever only wants to know, as {@link #hasRoom} may let a probe pass. */
@@ -113,9 +128,7 @@ public final class EffectRunner<I, F> {
             String why = effects.unavailableReason().map(" (%s)"::formatted).orElse("");
             return dependency.name() + " is down" + why + ": messages stay queued until an automatic probe succeeds";
         }
-        return pending() < (backlog + 1) / 2
-                ? null
-                : "%s calls to %s are running or queued".formatted(pending(), dependency.name());
+        return isHalfEmpty() ? null : "%s calls to %s are running or queued".formatted(pending(), dependency.name());
     }
 
     /** Starts an effect as soon as there is a place for it and its dependency is up; never blocks. */
@@ -128,7 +141,8 @@ public final class EffectRunner<I, F> {
                         input -> results.accept(input, asked.trace()))) {
             return;
         }
-        if (pending() < backlog && underWay.add(asked.effect())) {
+        if (pending() < backlog && bytes.get() < MOST_BYTES && underWay.add(asked.effect())) {
+            bytes.addAndGet(effects.bytes(asked.effect()));
             waiting.add(asked);
             startWaiting();
         }
@@ -166,7 +180,7 @@ public final class EffectRunner<I, F> {
             });
         } catch (RejectedExecutionException e) {
             // The service stops: the deadline of the waiting state asks again after the next start.
-            underWay.remove(next.effect());
+            forget(next.effect());
             dependency.notCalled();
             places.release();
         }
@@ -196,7 +210,7 @@ public final class EffectRunner<I, F> {
         } finally {
             // Before the result is handed over, because its decision may ask for an equal effect; and only once: by
             // then it may be that one's entry.
-            underWay.remove(effect);
+            forget(effect);
         }
         timer(outcome).record(System.nanoTime() - begun, TimeUnit.NANOSECONDS);
         if (result == null) {
@@ -208,6 +222,12 @@ public final class EffectRunner<I, F> {
             dependency.called(!isOutage);
             Tracing.end(span, isOutage ? "outage" : null);
             results.accept(result, span.getSpanContext());
+        }
+    }
+
+    private void forget(F effect) {
+        if (underWay.remove(effect)) {
+            bytes.addAndGet(-effects.bytes(effect));
         }
     }
 

@@ -57,6 +57,11 @@ class EffectRunnerTest {
         }
 
         @Override
+        public long bytes(String effect) {
+            return effect.startsWith("large") ? Runtime.getRuntime().maxMemory() / 20 : 0;
+        }
+
+        @Override
         public boolean isOutage(String result) {
             return result.startsWith("unanswered");
         }
@@ -97,6 +102,29 @@ class EffectRunnerTest {
         mayEnd.release(20);
         await().until(() -> results.size() == 20);
         assertThat(most).hasValue(2);
+    }
+
+    @Test
+    void large_effects_leave_no_room_until_they_have_ended() {
+        start("large 1");
+        start("large 1");
+        assertThat(runner.hasRoom()).isTrue();
+
+        start("large 2");
+        assertThat(runner.hasRoom()).isFalse();
+
+        mayEnd.release(2);
+        await().until(() -> results.size() == 2);
+        assertThat(runner.hasRoom()).isTrue();
+    }
+
+    @Test
+    void effects_beyond_their_share_of_the_heap_are_left_to_their_deadlines() {
+        for (int i = 0; i < 20; i++) {
+            start("large " + i);
+        }
+
+        assertThat(runner.pending()).isBetween(4, 10);
     }
 
     @Test
