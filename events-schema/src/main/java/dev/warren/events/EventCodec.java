@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -51,6 +52,9 @@ final class EventCodec<E> {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             // And a speaker leaves out what it does not say: no schema allows null.
             .serializationInclusion(Include.NON_NULL)
+            // Most programs use a few of the catalogue's events, and should not wait at their start for all others.
+            .disable(DeserializationFeature.EAGER_DESERIALIZER_FETCH)
+            .disable(SerializationFeature.EAGER_SERIALIZER_FETCH)
             .build();
 
     private final EventType type;

@@ -39,12 +39,21 @@ final class EngineOptions {
     ConnectionFactory broker;
 
     List<Address> nodes = List.of();
-    MeterRegistry meters = Metrics.globalRegistry;
+
+    /** Null for Micrometer's global registry. */
+    @Nullable
+    MeterRegistry meters;
+
     Tracing tracing = Tracing.none();
     Sql.Work<List<String>> tableCheck = transaction -> List.of();
 
     EngineOptions(Description service) {
         this.service = service;
+    }
+
+    /** Loading the global registry starts the logging, which a command that only describes a service does not need. */
+    MeterRegistry meters() {
+        return meters == null ? Metrics.globalRegistry : meters;
     }
 
     static ConnectionFactory connectionFactory(String uri) {

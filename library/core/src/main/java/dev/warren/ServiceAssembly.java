@@ -82,7 +82,7 @@ final class ServiceAssembly {
             service.requireNothingBesides(hosting);
             aged.addAll(hosting.aged());
         }
-        var meters = InstanceMeters.open(options.meters, service.name, broker.getVirtualHost());
+        var meters = InstanceMeters.open(options.meters(), service.name, broker.getVirtualHost());
         try {
             engine = new Engine(
                     options.source(),
@@ -92,7 +92,7 @@ final class ServiceAssembly {
                             database,
                             options.transactions == null ? Transactions.of(database) : options.transactions,
                             aged,
-                            hosting == null ? meters.registry().add(new Statistics.Meters()) : options.meters,
+                            hosting == null ? meters.registry().add(new Statistics.Meters()) : options.meters(),
                             options.tracing,
                             hosting == null ? new DatabaseClock(Clock.systemUTC()) : hosting.clock()));
             engine.addMeters(meters);

@@ -22,7 +22,7 @@ class QuickStartTest {
             #!/bin/sh
             for word; do
               echo "$word"
-              case $word in -XX:ArchiveClassesAtExit=*) : >"${word#*=}" ;; esac
+              case $word in -XX:AOTCacheOutput=*) : >"${word#*=}" ;; esac
             done
             """;
 
@@ -52,11 +52,11 @@ class QuickStartTest {
         }
 
         List<String> words = assertTimeoutPreemptively(Duration.ofSeconds(30), () -> run("up"));
-        assertThat(words).contains("up").noneMatch(it -> it.contains("Archive"));
+        assertThat(words).contains("up").noneMatch(it -> it.contains("AOTCache"));
 
         assertThat(Await.until(
                         Duration.ofSeconds(30),
-                        () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:SharedArchiveFile="))))
+                        () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:AOTCache="))))
                 .isTrue();
     }
 

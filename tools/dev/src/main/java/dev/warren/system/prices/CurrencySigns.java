@@ -43,6 +43,8 @@ final class CurrencySigns {
     private static final Pattern IN_TEXT = Pattern.compile(
             "(?<lead>[(\\[] ?|(?<!\\p{L})(?i:in|en) (?:US )?)?(?<![\\p{L}\\p{M}])(?<sign>[A-Z]{0,2}\\p{Sc}|\\p{L}++)|\\p{Sc}");
 
+    private static final Pattern IGNORED = Pattern.compile("[. \\p{Cf}]");
+
     private static final Map<CurrencyUnit, Set<String>> NAMES = new ConcurrentHashMap<>();
 
     private CurrencySigns() {}
@@ -100,8 +102,8 @@ final class CurrencySigns {
     }
 
     static String normal(String sign) {
-        return Normalizer.normalize(sign, Normalizer.Form.NFKC)
-                .replaceAll("[. \\p{Cf}]", "")
+        return IGNORED.matcher(Normalizer.normalize(sign, Normalizer.Form.NFKC))
+                .replaceAll("")
                 .toUpperCase(Locale.ROOT);
     }
 }

@@ -17,6 +17,8 @@ final class Skus {
     /** A spreadsheet that splits at another separator starts a cell there, and some disregard the quotes. */
     private static final String INNER_CELL = "([;|])(?=[ \"]*" + FORMULA + ")";
 
+    private static final Pattern ESCAPED_INNER_CELL = Pattern.compile("([;|])'(?=[ \"]*" + FORMULA + ")");
+
     private static final Pattern CONVERTIBLE = Pattern.compile(
             "(?iu)true|false|wahr|falsch|vrai|faux|#.*|(?=.*\\d)(?:[-+\\d\\p{Sc} .,:/%%()]|(?<=\\d)[ET](?=[-+\\d])|[AP]M|%s\\p{L}{0,7}+)++"
                     .formatted(Resemblance.MONTH));
@@ -50,7 +52,7 @@ final class Skus {
 
     /** Removes the apostrophes that {@link #write} adds. */
     static String unescape(String field) {
-        String text = field.replaceAll("([;|])'(?=[ \"]*" + FORMULA + ")", "$1");
+        String text = ESCAPED_INNER_CELL.matcher(field).replaceAll("$1");
         if (text.endsWith("'") && ENDS_UNSAFELY.matcher(text).find()) {
             text = text.substring(0, text.length() - 1);
         }

@@ -73,20 +73,34 @@ final class IsolatedShop implements AutoCloseable {
         // This selects the fake Stripe server. The option --stripe is refused once a server runs.
         Files.createDirectories(new StripePart(home).folder());
         // A recording for this home would replace the AOT caches of the project's own shop.
-        var up = Jvm.command(List.of(
-                "-Dwarren.home=" + home.project(),
-                "-Dwarren.no-aot-cache=true",
-                "-Dlogback.configurationFile=launcher-logback.xml",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                project.resolve("tools/dev/target/dev.jar").toString()));
-        up.addAll(List.of("up", "--secure", "--smtp-port", "" + Ports.anyFree()));
+        var up = command("-Dwarren.no-aot-cache=true", "up");
+        up.addAll(List.of("--secure", "--smtp-port", "" + Ports.anyFree()));
         up.addAll(List.of("--mailbox-port", "" + Ports.anyFree(), "--port", "" + firstOfFreePorts()));
         run(up, SETTINGS, Duration.ofMinutes(10));
+        // The script writes such a cache after its own up, and the commands of a running shop start from it.
+        run(command("-XX:AOTCacheOutput=" + commandCache(), "status"), Map.of(), Duration.ofMinutes(3));
         // Some commands change data, so they must not reach the project's own shop.
         if (!warren(List.of("status")).contains(state().url(Service.ORDER))) {
             throw new LocalException("NOT_MEASURED", "./warren status does not show the shop in " + home.project());
         }
+    }
+
+    private List<String> command(String jvmOption, String name) {
+        return Jvm.command(List.of(
+                jvmOption,
+                "-Dwarren.home=" + home.project(),
+                "-Dlogback.configurationFile=launcher-logback.xml",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx128m",
+                "--enable-native-access=ALL-UNNAMED",
+                "-jar",
+                project.resolve("tools/dev/target/dev.jar").toString(),
+                name));
+    }
+
+    private Path commandCache() {
+        return home.local().resolve("commands.aot");
     }
 
     private static int firstOfFreePorts() {
@@ -113,10 +127,8 @@ final class IsolatedShop implements AutoCloseable {
         var words = new ArrayList<>(arguments);
         words.addFirst(project.resolve("warren").toString());
         // Unlike JAVA_TOOL_OPTIONS, this variable overrides the script's command line.
-        return run(
-                words,
-                Map.of("_JAVA_OPTIONS", "\"-Dwarren.home=%s\"".formatted(home.project())),
-                Duration.ofMinutes(3));
+        String options = "\"-Dwarren.home=%s\" \"-XX:AOTCache=%s\"".formatted(home.project(), commandCache());
+        return run(words, Map.of("_JAVA_OPTIONS", options), Duration.ofMinutes(3));
     }
 
     private String run(List<String> words, Map<String, String> variables, Duration limit)
