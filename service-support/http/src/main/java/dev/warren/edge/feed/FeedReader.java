@@ -93,12 +93,13 @@ final class FeedReader {
     Flux<byte[]> flux() {
         return Flux.create(
                 created -> {
+                    // First, because onRequest reports the initial demand at once, and its step must find the sink.
+                    sink = created;
                     created.onRequest(n -> wake.run());
                     created.onDispose(() -> {
                         gone = true;
                         wake.run();
                     });
-                    sink = created;
                     if (hasEnded) {
                         created.complete();
                     }

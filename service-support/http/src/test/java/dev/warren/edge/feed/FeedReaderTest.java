@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,21 @@ class FeedReaderTest {
     private static long used() {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    /** The next step would be a quarter of a second later. */
+    @Test
+    void the_step_that_a_subscription_causes_sends_the_first_events() {
+        var woken = new AtomicReference<FeedReader>();
+        var day = Duration.ofDays(1);
+        var settings = new FeedSettings(1, 1, 1 << 16, Duration.ofMinutes(1), Duration.ofHours(1), day, day);
+        woken.set(new FeedReader(
+                Caller.ANYBODY, EVERYTHING, null, 1, false, Instant::now, settings, () -> step(woken.get())));
+        var received = new StringBuilder();
+
+        woken.get().flux().subscribe(chunk -> received.append(new String(chunk, StandardCharsets.UTF_8)));
+
+        assertThat(received.toString()).contains(new String(event(1, "{}").block(), StandardCharsets.UTF_8));
     }
 
     @Test
