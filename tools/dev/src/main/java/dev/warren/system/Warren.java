@@ -1,5 +1,6 @@
 package dev.warren.system;
 
+import dev.warren.extras.settings.Changeable;
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.commands.AfterRestoreCommand;
@@ -40,6 +41,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.UUID;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -92,7 +94,16 @@ public final class Warren {
         }
         // Picocli would search every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
+        if (Boolean.getBoolean("warren.training")) {
+            loadCommonClasses();
+        }
         System.exit(commandLine(arguments).execute(arguments));
+    }
+
+    /** For the run that writes the AOT cache: many commands need these, and {@code status} does not. */
+    private static void loadCommonClasses() {
+        LoggerFactory.getILoggerFactory();
+        Changeable.names();
     }
 
     /** Contains only the command that the arguments name, if any, because reading all commands takes longer than running most. */

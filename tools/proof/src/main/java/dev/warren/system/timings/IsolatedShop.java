@@ -33,11 +33,15 @@ import java.util.stream.Stream;
  */
 final class IsolatedShop implements AutoCloseable {
 
-    /** One customer makes all calls, faster than the limits for one caller allow. */
+    /**
+     * One customer makes all calls, faster than the limits for one caller allow. The feed's buffer is too small even for
+     * the first orders, so a client that catches up reads the journal both before and after the data has grown.
+     */
     private static final Map<String, String> SETTINGS = Map.of(
             "EDGE_RATE_LIMIT_PER_SECOND", "100000",
             "EDGE_RATE_LIMIT_BURST", "100000",
-            "EDGE_FEED_READERS_EACH", "2000");
+            "EDGE_FEED_READERS_EACH", "2000",
+            "EDGE_FEED_MEMORY", "524288");
 
     final Path project;
     final Home home;
@@ -73,21 +77,22 @@ final class IsolatedShop implements AutoCloseable {
         // This selects the fake Stripe server. The option --stripe is refused once a server runs.
         Files.createDirectories(new StripePart(home).folder());
         // A recording for this home would replace the AOT caches of the project's own shop.
-        var up = command("-Dwarren.no-aot-cache=true", "up");
+        var up = command("up", "-Dwarren.no-aot-cache=true");
         up.addAll(List.of("--secure", "--smtp-port", "" + Ports.anyFree()));
         up.addAll(List.of("--mailbox-port", "" + Ports.anyFree(), "--port", "" + firstOfFreePorts()));
         run(up, SETTINGS, Duration.ofMinutes(10));
         // The script writes such a cache after its own up, and the commands of a running shop start from it.
-        run(command("-XX:AOTCacheOutput=" + commandCache(), "status"), Map.of(), Duration.ofMinutes(3));
+        var training = command("status", "-XX:AOTCacheOutput=" + commandCache(), "-Dwarren.training=true");
+        run(training, Map.of(), Duration.ofMinutes(3));
         // Some commands change data, so they must not reach the project's own shop.
         if (!warren(List.of("status")).contains(state().url(Service.ORDER))) {
             throw new LocalException("NOT_MEASURED", "./warren status does not show the shop in " + home.project());
         }
     }
 
-    private List<String> command(String jvmOption, String name) {
-        return Jvm.command(List.of(
-                jvmOption,
+    private List<String> command(String name, String... jvmOptions) {
+        List<String> words = Jvm.command(List.of(jvmOptions));
+        words.addAll(List.of(
                 "-Dwarren.home=" + home.project(),
                 "-Dlogback.configurationFile=launcher-logback.xml",
                 "-XX:TieredStopAtLevel=1",
@@ -97,6 +102,7 @@ final class IsolatedShop implements AutoCloseable {
                 "-jar",
                 project.resolve("tools/dev/target/dev.jar").toString(),
                 name));
+        return words;
     }
 
     private Path commandCache() {
