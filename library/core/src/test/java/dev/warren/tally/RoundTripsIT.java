@@ -1,6 +1,7 @@
 package dev.warren.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
@@ -8,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.decider.BatchLoop;
+import dev.warren.internal.decider.BatchTooLargeException;
 import dev.warren.internal.decider.Database;
 import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.events.Machine;
@@ -16,9 +18,11 @@ import dev.warren.internal.events.Tracing;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -103,6 +108,43 @@ class RoundTripsIT {
         assertThat(world.books.outbox()).isEqualTo(80);
     }
 
+    @Test
+    void an_outage_in_the_first_part_refuses_the_commands_of_all_parts() throws Exception {
+        try (var service = world.service()) {
+            service.path.migrate();
+        }
+        Tallies.LARGE.add(tally);
+        try (var pool = world.surroundings.database()) {
+            var loop = loop(unavailableAfterSplit(Transactions.of(pool)));
+            receive(loop, world.asked(tally, 1));
+            var answers = Stream.generate(() -> loop.commands().submit(new TallyInput.Add(tally, 100)))
+                    .limit(40)
+                    .toList();
+
+            loop.round(Duration.ZERO);
+
+            assertThat(answers)
+                    .allSatisfy(it -> assertThatThrownBy(it::join).hasCauseInstanceOf(UnavailableException.class));
+        }
+        assertThat(world.books.total(tally)).isEqualTo(1);
+    }
+
+    /** The transaction and the test write that follows it fail twice each. */
+    private static Transactions unavailableAfterSplit(Transactions database) {
+        var failures = new AtomicInteger();
+        return work -> {
+            if (failures.getAndDecrement() > 0) {
+                throw new SQLException("The test's outage", "08006");
+            }
+            try {
+                database.run(work);
+            } catch (BatchTooLargeException e) {
+                failures.set(4);
+                throw e;
+            }
+        };
+    }
+
     /** Without the pool's validation, which depends on how much time has passed. */
     private static DataSource always(Connection connection) {
         var kept = Forwarding.to(
@@ -110,7 +152,7 @@ class RoundTripsIT {
         return Forwarding.to(connection, DataSource.class, call -> kept);
     }
 
-    private BatchLoop<?, ?, ?, ?, ?> loop(Transactions transactions) throws InterruptedException {
+    private BatchLoop<?, ?, Tally, TallyInput, ?> loop(Transactions transactions) throws InterruptedException {
         var unconfirmed = new Outgoing(100) {
             @Override
             public boolean isPublishing() {
@@ -131,11 +173,15 @@ class RoundTripsIT {
         return loop;
     }
 
-    private long roundTrips(BatchLoop<?, ?, ?, ?, ?> loop, Message... batch) throws InterruptedException {
+    private void receive(BatchLoop<?, ?, ?, ?, ?> loop, Message... batch) {
         for (Message message : batch) {
             var envelope = new Envelope(1, false, message.exchange(), message.routingKey());
             loop.receive(new Delivery(channel, envelope, message.properties(), message.body()));
         }
+    }
+
+    private long roundTrips(BatchLoop<?, ?, ?, ?, ?> loop, Message... batch) throws InterruptedException {
+        receive(loop, batch);
         long before = door.roundTrips();
         loop.round(Duration.ZERO);
         return door.roundTrips() - before;

@@ -35,6 +35,9 @@ final class BatchExecution<I, S> {
     private final CountDownLatch stopping;
     private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
+    /** The batch that is being finished, of which a transaction may have only a part. */
+    private List<BatchInput<I, S>> whole = List.of();
+
     BatchExecution(
             BatchTransaction<?, S, I, ?> transaction,
             InputQueue<I, S> inputQueue,
@@ -55,6 +58,15 @@ final class BatchExecution<I, S> {
      * database for as long as that takes.
      */
     void finish(List<BatchInput<I, S>> batch) throws InterruptedException {
+        whole = batch;
+        try {
+            finishWithDeadlines(batch);
+        } finally {
+            whole = List.of();
+        }
+    }
+
+    private void finishWithDeadlines(List<BatchInput<I, S>> batch) throws InterruptedException {
         if (!watch.expectsDeadlines()) {
             deadlines.noneIsNear();
         }
@@ -70,7 +82,7 @@ final class BatchExecution<I, S> {
     }
 
     private void finishTogether(List<BatchInput<I, S>> items, boolean due) throws InterruptedException {
-        var batch = items;
+        var batch = items.stream().filter(item -> !isAnswered(item)).toList();
         var policy = policy(Work.DECIDER_BATCH);
         while (true) {
             try {
@@ -148,7 +160,7 @@ final class BatchExecution<I, S> {
     private void finishAlone(BatchInput<I, S> item) throws InterruptedException {
         boolean isCounted = false;
         var policy = policy(item instanceof BatchInput.Result ? Work.EFFECT_RESULT : Work.DECIDER_INPUT);
-        while (true) {
+        while (!isAnswered(item)) {
             try {
                 if (!isCounted && !transaction.mayBeTried(item, machine.now())) {
                     ((BatchInput.Event<I, S>) item).incoming().settle(Outcome.CRASH_SUSPECT);
@@ -226,9 +238,16 @@ final class BatchExecution<I, S> {
                     diagnosis);
         }
         inputQueue.closeForOutage(diagnosis, cause);
+        // The commands of later parts must not wait for the outage, and then be applied after their callers gave up.
+        whole.forEach(item -> isRefused(item, cause));
         inputQueue.forgetStale();
         watch.suspend();
         pause();
+    }
+
+    private static boolean isAnswered(BatchInput<?, ?> item) {
+        return item instanceof BatchInput.Command<?, ?> command
+                && command.answered().get();
     }
 
     private boolean isRefused(BatchInput<I, S> item, Throwable cause) {
