@@ -4,7 +4,9 @@ import dev.warren.events.OrderItem;
 import dev.warren.events.OrderLine;
 import dev.warren.events.ShippedUnits;
 import dev.warren.events.Tracking;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ public record Details(
 
     public static final Details NONE = of(null, null);
 
+    /** A line without its SKU and name. */
+    private static final int LINE_BYTES = 80;
+
     /** @param corrected whether the tracking replaces that of an earlier email */
     public record Shipment(int number, List<ShippedUnits> items, Tracking tracking, boolean corrected) {}
 
@@ -34,10 +39,24 @@ public record Details(
         }
     }
 
-    /** Estimates the size of an email with these details and items, if every SKU and name is the longest possible. */
+    /** Estimates the stored size of an email with these details and items. */
     public long bytes(List<OrderItem> items) {
-        return 300L * (items.size() + (shipment == null ? 0 : shipment.items().size()))
-                + 900L * (lines == null ? 0 : lines.size());
+        return items.stream().mapToLong(it -> bytes(it.sku(), null)).sum()
+                + (lines == null
+                        ? 0
+                        : lines.stream()
+                                .mapToLong(it -> bytes(it.sku(), it.name()))
+                                .sum())
+                + (shipment == null
+                        ? 0
+                        : shipment.items().stream()
+                                .mapToLong(it -> bytes(it.sku(), null))
+                                .sum());
+    }
+
+    private static long bytes(@Nullable String sku, @Nullable String name) {
+        String text = Objects.toString(sku, "") + Objects.toString(name, "");
+        return LINE_BYTES + text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     static Details of(@Nullable String reference, @Nullable String locale) {

@@ -59,7 +59,7 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
 
     private static final String BYTES = """
             select coalesce(sum(coalesce(octet_length(items), 0) + coalesce(octet_length(details), 0)), 0) as bytes
-            from notifications where notification_id = any(?)""";
+            from notifications where\s""";
 
     private static final String POSTPONE = """
             update notifications set deadline = deadline + make_interval(secs => ?)
@@ -112,7 +112,6 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
         return recipients;
     }
 
-    /** Every input about an order loads its confirmation, which is its largest email. */
     @Override
     public long bytes(Connection transaction, Collection<NotificationInput> inputs) throws SQLException {
         var stored = new HashSet<UUID>();
@@ -121,13 +120,21 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
             if (input instanceof OrderConfirmed it) {
                 bytes += it.details().bytes(it.items());
             }
-            if (input instanceof AboutOrder it) {
+            if (input instanceof AboutOrder it && it.touchesAll()) {
+                bytes += bytes(
+                        transaction,
+                        NotificationRows.OF_ORDER,
+                        NotificationRows.range(it.orderId()).toArray());
+            } else if (input instanceof AboutOrder it) {
                 it.touches().forEach(id -> stored.add(id.value()));
             }
         }
-        return bytes
-                + Sql.select(transaction, BYTES, row -> row.number("bytes"), Sql.ids(stored))
-                        .getFirst();
+        return bytes + bytes(transaction, "notification_id = any(?)", Sql.ids(stored));
+    }
+
+    private static long bytes(Connection transaction, String condition, Object... values) throws SQLException {
+        return Sql.select(transaction, BYTES + condition, row -> row.number("bytes"), values)
+                .getFirst();
     }
 
     @Override

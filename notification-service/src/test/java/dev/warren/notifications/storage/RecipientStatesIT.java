@@ -133,12 +133,17 @@ class RecipientStatesIT {
     void the_size_of_a_batch_counts_the_stored_confirmations_and_the_new_ones() throws SQLException {
         var items = Collections.nCopies(100, new OrderItem("TEA", 1, Fixtures.TOTAL));
         assertThat(states.bytes(connection, List.of(new OrderConfirmed(ORDER, ADA, Fixtures.TOTAL, items))))
-                .isEqualTo(30_000);
+                .isEqualTo(8_300);
 
         save(null, adaWithAddress(sending(CONFIRMATION)));
         Sql.update(connection, "update notifications set items = rpad('[]', 50000), details = rpad('{}', 20000)");
         assertThat(states.bytes(connection, List.of(Fixtures.cancelled(CancellationReason.BY_CUSTOMER))))
                 .isEqualTo(70_000);
+        var aboutShipment = new NotificationInput.DeadlinePassed(
+                ORDER,
+                ADA,
+                Fixtures.noticeOf(Fixtures.corrected(Fixtures.TRACKING)).topic());
+        assertThat(states.bytes(connection, List.of(aboutShipment))).isEqualTo(70_000);
     }
 
     @Test

@@ -38,8 +38,12 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
             "select ?::uuid as asked_id, %s from orders where user_id = ? and idempotency_key = ?"
                     .formatted(OrderRows.TABLE.names());
 
-    private static final String BYTES =
-            "select coalesce(sum(%s), 0) as bytes from orders where id = any(?)".formatted(OrderRows.BYTES);
+    /** A new order with a used key loads the earlier one. */
+    private static final String BYTES = """
+            select (select coalesce(sum(%1$s), 0) from orders where id = any(?))
+                + (select coalesce(sum(%1$s), 0) from unnest(?::uuid[], ?::text[]) as asked (asked_by, asked_key)
+                   join orders on user_id = asked_by and idempotency_key = asked_key
+                   where idempotency_key is not null) as bytes""".formatted(OrderRows.BYTES);
 
     /** With the longest SKU and name. */
     private static final int LINE_BYTES = 1_200;
@@ -86,19 +90,24 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
     @Override
     public long bytes(Connection transaction, Collection<OrderInput> inputs) throws SQLException {
         var stored = new ArrayList<UUID>();
-        long bytes = 0;
+        var placed = new ArrayList<Purchase>();
         for (OrderInput input : inputs) {
             if (input instanceof PlaceOrder order) {
-                bytes += (long) LINE_BYTES * order.purchase().lines().size();
+                placed.add(order.purchase());
             } else {
                 stored.add(input.orderId().value());
             }
         }
-        return stored.isEmpty()
-                ? bytes
-                : bytes
-                        + Sql.select(transaction, BYTES, row -> row.number("bytes"), Sql.ids(stored))
-                                .getFirst();
+        List<Long> bytes = Sql.select(
+                transaction,
+                BYTES,
+                row -> row.number("bytes"),
+                Sql.ids(stored),
+                Sql.array("uuid", placed, it -> it.userId().value()),
+                Sql.array("text", placed, Purchase::idempotencyKey));
+        return bytes.getFirst()
+                + LINE_BYTES
+                        * placed.stream().mapToLong(it -> it.lines().size()).sum();
     }
 
     /** The orders that have the same idempotency keys, by the id of the new order. */

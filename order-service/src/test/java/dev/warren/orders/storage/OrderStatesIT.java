@@ -147,10 +147,13 @@ class OrderStatesIT {
 
     @Test
     void the_size_of_a_batch_counts_the_stored_orders_and_the_new_ones() throws SQLException {
-        insert(anOrderAwaitingCredit());
+        Purchase repeated = aPurchase(ORDER, "a-key");
+        insert(anOrderAwaitingCredit(repeated));
         Sql.update(connection, "update orders set items = rpad(items, 50000), details = rpad('{}', 20000)");
         Purchase fresh = aPurchase();
 
+        assertThat(states.bytes(connection, List.of(new PlaceOrder(repeated))))
+                .isEqualTo(70_000 + 1_200L * repeated.lines().size());
         assertThat(states.bytes(connection, List.of(new DeadlinePassed(ORDER), new PlaceOrder(fresh))))
                 .isEqualTo(70_000 + 1_200L * fresh.lines().size());
     }
