@@ -58,14 +58,19 @@ class QuickStartTest {
                         Duration.ofSeconds(30),
                         () -> run("status").stream().anyMatch(it -> it.startsWith("-XX:AOTCache="))))
                 .isTrue();
+        assertThat(run("status", "-Xshare:off")).contains("status").noneMatch(it -> it.contains("AOTCache"));
+    }
+
+    private List<String> run(String command) {
+        return run(command, "");
     }
 
     /** Reads all output before it waits for the process, as scripts do. */
-    private List<String> run(String command) {
+    private List<String> run(String command, String jvmOptions) {
         String script = "output=$(sh \"$0\" \"$1\") && echo \"$output\"";
         return new Command(
                         List.of("sh", "-c", script, folder.resolve("warren").toString(), command),
-                        Map.of("JAVA_HOME", folder.resolve("jdk").toString()))
+                        Map.of("JAVA_HOME", folder.resolve("jdk").toString(), "JAVA_TOOL_OPTIONS", jvmOptions))
                 .run()
                 .lines();
     }
