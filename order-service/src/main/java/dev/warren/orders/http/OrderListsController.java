@@ -7,6 +7,7 @@ import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.problem.SafeValues;
 import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.CustomerTurns;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.ApprovalEvent;
 import dev.warren.events.OrderId;
@@ -58,6 +59,7 @@ class OrderListsController {
     private final Searches searches;
     private final WaitingOrders waitingOrders;
     private final Commands<OrderInput, Order> commands;
+    private final CustomerTurns turns;
 
     OrderListsController(
             Orders orders,
@@ -66,7 +68,8 @@ class OrderListsController {
             Finding finding,
             Searches searches,
             WaitingOrders waitingOrders,
-            Commands<OrderInput, Order> commands) {
+            Commands<OrderInput, Order> commands,
+            CustomerTurns turns) {
         this.orders = orders;
         this.views = views;
         this.holds = holds;
@@ -74,6 +77,7 @@ class OrderListsController {
         this.searches = searches;
         this.waitingOrders = waitingOrders;
         this.commands = commands;
+        this.turns = turns;
     }
 
     /**
@@ -148,8 +152,10 @@ class OrderListsController {
         OrderFilter filter = reference == null ? which : which.withReference(reference);
         if (q == null) {
             ShippingHolds.Source source = (below, limit) -> orders.page(filter, below, limit);
-            var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit());
-            return view(rows, isToShip, caller);
+            return turns.run(caller, () -> {
+                var rows = isToShip ? holds.withoutHeld(source, page) : source.page(page.after(), page.limit());
+                return view(rows, isToShip, caller);
+            });
         }
         if (!caller.isStaff()) {
             throw new ProblemException(

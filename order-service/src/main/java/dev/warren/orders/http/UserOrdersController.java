@@ -5,6 +5,7 @@ import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.CustomerTurns;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.UserId;
 import dev.warren.messaging.requests.Format;
@@ -34,11 +35,13 @@ class UserOrdersController {
     private final Customers customers;
     private final Orders orders;
     private final OrderViews views;
+    private final CustomerTurns turns;
 
-    UserOrdersController(Customers customers, Orders orders, OrderViews views) {
+    UserOrdersController(Customers customers, Orders orders, OrderViews views, CustomerTurns turns) {
         this.customers = customers;
         this.orders = orders;
         this.views = views;
+        this.turns = turns;
     }
 
     /**
@@ -56,8 +59,8 @@ class UserOrdersController {
         }
         Format format = Accept.format(http);
         var customer = customers.find(user, format);
-        var rows = orders.page(OrderFilter.ALL.ofUsers(List.of(user.value())), page.after(), page.limit());
-        var found = views.of(rows, caller);
+        var own = OrderFilter.ALL.ofUsers(List.of(user.value()));
+        var found = turns.run(caller, () -> views.of(orders.page(own, page.after(), page.limit()), caller));
         var answer = switch (customer.join()) {
             case Known known -> UserOrders.of(known.user(), found);
             case Unknown unknown -> throw unknown(user);

@@ -4,6 +4,7 @@ import dev.warren.edge.paging.Days;
 import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.security.Caller;
+import dev.warren.edge.security.CustomerTurns;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
@@ -62,8 +63,10 @@ class MapController {
     private final Orders orders;
     private final DataSource database;
     private final Clock clock;
+    private final CustomerTurns turns;
 
-    MapController(Orders orders, DataSource database, Clock clock) {
+    MapController(Orders orders, DataSource database, Clock clock, CustomerTurns turns) {
+        this.turns = turns;
         this.clock = clock;
         this.orders = orders;
         this.database = database;
@@ -185,6 +188,7 @@ class MapController {
             throws SQLException {
         Days days = Days.between(from, to, Days.zone(zone));
         OrderFilter which = stage.narrow(OrderFilter.ownedBy(caller.only())).between(days.first(), days.end());
-        return orders.page(which, page.after(), page.limit()).map(Line::of);
+        return turns.run(
+                caller, () -> orders.page(which, page.after(), page.limit()).map(Line::of));
     }
 }
