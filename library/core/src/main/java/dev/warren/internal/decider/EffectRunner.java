@@ -13,9 +13,9 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -67,7 +67,8 @@ public final class EffectRunner<I, F> {
     /** The memory of the effects that are running or queued. */
     private final AtomicLong bytes = new AtomicLong();
 
-    private final Set<F> underWay = ConcurrentHashMap.newKeySet();
+    /** With the memory that each was counted with. */
+    private final Map<F, Long> underWay = new ConcurrentHashMap<>();
 
     /** A queue and not waiting threads: a backlog of effects would otherwise fill a small heap with their stacks. */
     private final Queue<Asked<F>> waiting = new ConcurrentLinkedQueue<>();
@@ -141,8 +142,9 @@ public final class EffectRunner<I, F> {
                         input -> results.accept(input, asked.trace()))) {
             return;
         }
-        if (pending() < backlog && bytes.get() < MOST_BYTES && underWay.add(asked.effect())) {
-            bytes.addAndGet(effects.bytes(asked.effect()));
+        long size = size(asked.effect());
+        if (pending() < backlog && bytes.get() < MOST_BYTES && underWay.putIfAbsent(asked.effect(), size) == null) {
+            bytes.addAndGet(size);
             waiting.add(asked);
             startWaiting();
         }
@@ -226,8 +228,21 @@ public final class EffectRunner<I, F> {
     }
 
     private void forget(F effect) {
-        if (underWay.remove(effect)) {
-            bytes.addAndGet(-effects.bytes(effect));
+        if (underWay.remove(effect) instanceof Long size) {
+            bytes.addAndGet(-size);
+        }
+    }
+
+    /** The batch is committed, so a defect of the estimate must not keep its effects from starting. */
+    private long size(F effect) {
+        try {
+            return effects.bytes(effect);
+        } catch (RuntimeException e) {
+            log.error(
+                    "Effects.bytes failed for {}, which counts as 0 bytes. Fix the cause",
+                    effect.getClass().getSimpleName(),
+                    e);
+            return 0;
         }
     }
 

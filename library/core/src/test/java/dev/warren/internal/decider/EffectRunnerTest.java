@@ -58,6 +58,9 @@ class EffectRunnerTest {
 
         @Override
         public long bytes(String effect) {
+            if (effect.equals("of unknown size")) {
+                throw new IllegalStateException("no size");
+            }
             return effect.startsWith("large") ? Runtime.getRuntime().maxMemory() / 20 : 0;
         }
 
@@ -116,6 +119,14 @@ class EffectRunnerTest {
         mayEnd.release(2);
         await().until(() -> results.size() == 2);
         assertThat(runner.hasRoom()).isTrue();
+    }
+
+    @Test
+    void an_effect_whose_size_cannot_be_estimated_is_performed() {
+        start("of unknown size");
+        mayEnd.release();
+
+        await().until(() -> results.contains("of unknown size done"));
     }
 
     @Test
