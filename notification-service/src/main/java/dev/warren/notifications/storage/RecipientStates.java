@@ -20,6 +20,7 @@ import dev.warren.notifications.domain.NotificationInput;
 import dev.warren.notifications.domain.NotificationInput.AboutOrder;
 import dev.warren.notifications.domain.NotificationInput.DeadlinePassed;
 import dev.warren.notifications.domain.NotificationInput.OrderConfirmed;
+import dev.warren.notifications.domain.NotificationInput.Shipped;
 import dev.warren.notifications.domain.NotificationInput.UserNews;
 import dev.warren.notifications.domain.Recipient;
 import jakarta.inject.Singleton;
@@ -115,19 +116,25 @@ public final class RecipientStates implements States<UserId, Recipient, Notifica
     @Override
     public long bytes(Connection transaction, Collection<NotificationInput> inputs) throws SQLException {
         var stored = new HashSet<UUID>();
+        var wholeOrders = new HashSet<OrderId>();
         long bytes = 0;
         for (var input : inputs) {
             if (input instanceof OrderConfirmed it) {
                 bytes += it.details().bytes(it.items());
+            } else if (input instanceof Shipped it) {
+                bytes += it.details().bytes(List.of());
             }
             if (input instanceof AboutOrder it && it.touchesAll()) {
-                bytes += bytes(
-                        transaction,
-                        NotificationRows.OF_ORDER,
-                        NotificationRows.range(it.orderId()).toArray());
+                wholeOrders.add(it.orderId());
             } else if (input instanceof AboutOrder it) {
                 it.touches().forEach(id -> stored.add(id.value()));
             }
+        }
+        for (OrderId order : wholeOrders) {
+            bytes += bytes(
+                    transaction,
+                    NotificationRows.OF_ORDER,
+                    NotificationRows.range(order).toArray());
         }
         return bytes + bytes(transaction, "notification_id = any(?)", Sql.ids(stored));
     }

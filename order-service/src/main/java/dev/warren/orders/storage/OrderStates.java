@@ -1,6 +1,7 @@
 package dev.warren.orders.storage;
 
 import dev.warren.events.OrderId;
+import dev.warren.events.OrderLine;
 import dev.warren.messaging.Occurrence;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /** The orders as the runtime loads and saves them. */
@@ -45,8 +47,8 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
                    join orders on user_id = asked_by and idempotency_key = asked_key
                    where idempotency_key is not null) as bytes""".formatted(OrderRows.BYTES);
 
-    /** With the longest SKU and name. */
-    private static final int LINE_BYTES = 1_200;
+    /** A stored line without its SKU and name. */
+    private static final int LINE_BYTES = 200;
 
     private static final String DUE = "select id from orders where deadline <= ? order by deadline limit ?";
 
@@ -106,8 +108,18 @@ public final class OrderStates implements States<OrderId, Order, OrderInput> {
                 Sql.array("uuid", placed, it -> it.userId().value()),
                 Sql.array("text", placed, Purchase::idempotencyKey));
         return bytes.getFirst()
-                + LINE_BYTES
-                        * placed.stream().mapToLong(it -> it.lines().size()).sum();
+                + placed.stream()
+                        .flatMap(it -> it.lines().stream())
+                        .mapToLong(OrderStates::bytes)
+                        .sum();
+    }
+
+    /** The SKU is stored twice, and a character takes up to three bytes. */
+    private static long bytes(OrderLine line) {
+        return LINE_BYTES
+                + 3L
+                        * (2 * Objects.toString(line.sku(), "").length()
+                                + Objects.toString(line.name(), "").length());
     }
 
     /** The orders that have the same idempotency keys, by the id of the new order. */

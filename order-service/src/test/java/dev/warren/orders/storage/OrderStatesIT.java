@@ -147,15 +147,16 @@ class OrderStatesIT {
 
     @Test
     void the_size_of_a_batch_counts_the_stored_orders_and_the_new_ones() throws SQLException {
-        Purchase repeated = aPurchase(ORDER, "a-key");
-        insert(anOrderAwaitingCredit(repeated));
+        insert(anOrderAwaitingCredit(aPurchase(ORDER, "a-key")));
         Sql.update(connection, "update orders set items = rpad(items, 50000), details = rpad('{}', 20000)");
-        Purchase fresh = aPurchase();
+        var items = List.of(new OrderItem("TEA", 1, Fixtures.TOTAL));
+        var fresh = new PlaceOrder(aPurchase(ORDER, USER, items, null));
+        var withUsedKey = new PlaceOrder(aPurchase(ORDER, USER, items, "a-key"));
 
-        assertThat(states.bytes(connection, List.of(new PlaceOrder(repeated))))
-                .isEqualTo(70_000 + 1_200L * repeated.lines().size());
-        assertThat(states.bytes(connection, List.of(new DeadlinePassed(ORDER), new PlaceOrder(fresh))))
-                .isEqualTo(70_000 + 1_200L * fresh.lines().size());
+        assertThat(states.bytes(connection, List.of(fresh))).isEqualTo(218);
+        assertThat(states.bytes(connection, List.of(withUsedKey))).isEqualTo(70_218);
+        assertThat(states.bytes(connection, List.of(new DeadlinePassed(ORDER), fresh)))
+                .isEqualTo(70_218);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.warren.messaging.requests.RequestException;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +96,7 @@ class TaxAnswersIT {
     void a_reply_with_too_many_rates_is_refused_and_one_for_fewer_orders_is_not() throws SQLException {
         String items = IntStream.rangeClosed(1, 100)
                 .mapToObj(rate -> """
-                        {"sku":"TEA","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"},"taxRate":"0.%04d"}""".formatted(rate))
+                        {"sku":"TEA","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"},"taxRate":"%s"}""".formatted(BigDecimal.valueOf(rate, 4)))
                 .collect(Collectors.joining(",", "[", "]"));
         DATABASE.executeAsOwner("""
                 insert into orders (id, user_id, total_minor, status, items, currency, payment_method, placed_at,
