@@ -70,9 +70,10 @@ class Reservations {
 
     List<UUID> list(State state, UUID after) throws SQLException {
         // With "state = ?", the planner would walk through all reservations in search of a frequent state.
+        // It expects few rows in this range, and would read and sort them all if it knew the limit.
         String sql = """
                 select order_id from reservations where (state, order_id) > (?, ?) and state <= ?
-                order by state, order_id limit 1000""";
+                order by state, order_id limit (select 1000)""";
         return Sql.select(transaction, sql, row -> row.id("order_id"), state, after, state);
     }
 

@@ -27,9 +27,13 @@ public final class Notifications {
 
     private static final String NEWEST = "notification_id < ? order by notification_id desc limit ?";
 
-    /** With {@code user_id = ?}, the planner would walk through all notifications in search of a large customer's. */
-    private static final String NEWEST_OF_USER =
-            "user_id >= ? and (user_id, notification_id) < (?, ?) order by user_id desc, notification_id desc limit ?";
+    /**
+     * With {@code user_id = ?}, the planner would walk through all notifications in search of a large customer's. It
+     * expects few rows in this range, and would read and sort them all if it knew that the limit is higher.
+     */
+    private static final String NEWEST_OF_USER = """
+            user_id >= ? and (user_id, notification_id) < (?, ?)
+            order by user_id desc, notification_id desc limit (select ?)""";
 
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
 

@@ -34,15 +34,18 @@ public final class Payments {
             captured_at >= ? and (captured_at, payment_id) < (?, ?)
             order by captured_at desc, payment_id desc limit ?""";
 
-    /** With {@code user_id = ?}, the planner would walk through all payments in search of a large customer's. */
+    /**
+     * With {@code user_id = ?}, the planner would walk through all payments in search of a large customer's. It
+     * expects few rows in this range, and would read and sort them all if it knew that the limit is higher.
+     */
     private static final String PAGE_OF_USER = """
             user_id >= ? and (user_id, payment_id) < (?, ?) and payment_id is not null
-            order by user_id desc, payment_id desc limit ?""";
+            order by user_id desc, payment_id desc limit (select ?)""";
 
     /** It has no earliest time, because that would not end the scan of the user's payments. */
     private static final String CAPTURED_OF_USER = """
             user_id >= ? and (user_id, captured_at, payment_id) < (?, ?, ?) and captured_at is not null
-            order by user_id desc, captured_at desc, payment_id desc limit ?""";
+            order by user_id desc, captured_at desc, payment_id desc limit (select ?)""";
 
     private static final String STUCK = "status in ('REFUND_FAILED', 'UNRESOLVED') order by payment_id limit ?";
 

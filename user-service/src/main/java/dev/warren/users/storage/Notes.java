@@ -31,10 +31,13 @@ public final class Notes {
 
     private static final String ORDER = "select from reservations where order_id = ? and user_id = ?";
 
-    /** With {@code user_id = ?}, the planner would walk through all notes in search of a large customer's. */
+    /**
+     * With {@code user_id = ?}, the planner would walk through all notes in search of a large customer's. It
+     * expects few rows in this range, and would read and sort them all if it knew that the limit is higher.
+     */
     private static final String PAGE = """
             select id, order_id, text, by_whom, at from notes
-            where user_id >= ? and (user_id, id) < (?, ?) order by user_id desc, id desc limit ?""";
+            where user_id >= ? and (user_id, id) < (?, ?) order by user_id desc, id desc limit (select ?)""";
 
     private final DataSource database;
 

@@ -153,7 +153,7 @@ class ShopRowsReadIT {
         return read;
     }
 
-    /** The lists ask for one item, so that their answers do not grow. OrdersIT has more combinations of filters. */
+    /** Most lists ask for one item, so that their answers do not grow. OrdersIT has more combinations of filters. */
     private static void readEverything(Rig rig, String user, String order) throws IOException {
         String large = "userId=" + LARGE_CUSTOMER;
         String past = "from=2001-01-01&to=2001-01-02";
@@ -185,6 +185,11 @@ class ShopRowsReadIT {
                     ever);
             list(rig.edge("notification-service"), "/notifications?" + who, "", "orderId=" + order);
         }
+        // A limit above the planner's estimate for a customer must not make it read all of that customer's rows.
+        rig.edge("payment-service").read("/payments?limit=200&" + large);
+        rig.edge("payment-service").read("/payments?limit=200&" + large + "&" + ever);
+        rig.edge("notification-service").read("/notifications?limit=200&" + large);
+        rig.edge("user-service").read("/users/" + LARGE_CUSTOMER + "/notes?limit=200");
         for (String text : List.of("1.00", "100+JPY", "2001-01-01", LARGE_CUSTOMER, order, order.substring(28))) {
             list(orders, "/orders?q=" + text + "&", "", "status=CANCELLED");
         }
