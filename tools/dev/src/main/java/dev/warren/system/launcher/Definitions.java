@@ -47,7 +47,14 @@ public final class Definitions {
         if (all.path("policies") instanceof ArrayNode policies) {
             policies.removeIf(it -> it.path("name").asText().equals(JOURNAL) && exists(it, admin));
         }
+        // The broker imports permissions before bindings. A service that connected in between would publish its outbox
+        // to the journal alone, and the subscribers would miss those events.
+        JsonNode permissions = ((ObjectNode) all).remove("permissions");
         admin.importDefinitions(all.toString());
+        if (permissions != null) {
+            admin.importDefinitions(
+                    JSON.createObjectNode().set("permissions", permissions).toString());
+        }
     }
 
     /** Of two policies with one pattern and one priority, the broker applies either. */

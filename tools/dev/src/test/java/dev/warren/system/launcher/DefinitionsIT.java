@@ -1,9 +1,11 @@
 package dev.warren.system.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.RabbitAdmin;
+import dev.warren.local.RabbitAdminException;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.local.internal.service.TestInfrastructure;
@@ -15,6 +17,31 @@ import org.junit.jupiter.api.Test;
 @WithBrokerAndDatabase
 @Tag("slow")
 class DefinitionsIT {
+
+    @Test
+    void a_service_has_no_permissions_until_the_topology_is_complete(TestVhost vhost) {
+        RabbitAdmin admin = vhost.admin();
+        String user = vhost.name() + "-publisher";
+        String permissions = "users/" + RabbitAdmin.encoded(user) + "/permissions";
+        String definitions = """
+                {"users": [{"name": "%1$s", "tags": []}],
+                 "permissions": [{"user": "%1$s", "vhost": "%2$s", "configure": "", "write": ".*", "read": ""}],
+                 "queues": [{"name": "inbox", "vhost": "%2$s", "durable": true, "auto_delete": false,
+                             "arguments": {"x-queue-type": "%3$s"}}]}
+                """;
+        try {
+            String stopsAtTheQueue = definitions.formatted(user, vhost.name(), "unknown");
+            assertThatThrownBy(() -> Definitions.importInto(admin, stopsAtTheQueue, name -> "unused"))
+                    .isInstanceOf(RabbitAdminException.class);
+            assertThat(admin.get(permissions)).isEmpty();
+
+            Definitions.importInto(admin, definitions.formatted(user, vhost.name(), "quorum"), name -> "unused");
+
+            assertThat(admin.get(permissions).findValuesAsText("write")).containsExactly(".*");
+        } finally {
+            admin.deleteUser(user);
+        }
+    }
 
     @Test
     void an_import_keeps_a_raised_journal_limit_and_repairs_other_policies(TestVhost vhost) {
