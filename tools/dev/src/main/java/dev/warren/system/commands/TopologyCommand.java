@@ -82,9 +82,10 @@ public final class TopologyCommand extends WritingCommand {
             String ofShop = Definitions.read(Home.here().definitions());
             String ofGuests = SystemTopology.definitions(SystemTopology.VHOST, guests);
             FreeOrderBindings.check(admin, SystemTopology.VHOST, ofShop, ofGuests);
-            Definitions.importInto(admin, ofShop, this::password);
-            if (!guests.isEmpty()) {
-                Definitions.importInto(admin, ofGuests, this::password);
+            if (guests.isEmpty()) {
+                Definitions.importInto(admin, this::password, ofShop);
+            } else {
+                Definitions.importInto(admin, this::password, ofShop, ofGuests);
             }
             out().println("Imported the definitions into " + admin.uri());
         }

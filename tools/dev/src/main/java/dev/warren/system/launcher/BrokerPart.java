@@ -127,7 +127,7 @@ public final class BrokerPart {
         String definitions = SystemTopology.definitions(
                 broker.vhost(), state.all().stream().map(Service::described).toList());
         FreeOrderBindings.check(admin, broker.vhost(), definitions);
-        Definitions.importInto(admin, definitions, home::secret);
+        Definitions.importInto(admin, home::secret, definitions);
         return admin.queues(broker.vhost()).size() + " queues";
     }
 

@@ -12,6 +12,7 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.files.TextFile;
 import dev.warren.local.internal.system.Secrets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.function.UnaryOperator;
 
 /** The broker's definitions as they are kept, without passwords, made fit to be imported. */
@@ -42,19 +43,21 @@ public final class Definitions {
      *
      * @throws LocalException {@code DEFINITIONS_UNREADABLE} when they are no JSON
      */
-    public static void importInto(RabbitAdmin admin, String definitions, UnaryOperator<String> passwordOf) {
-        JsonNode all = parse(withPasswords(definitions, passwordOf));
-        if (all.path("policies") instanceof ArrayNode policies) {
-            policies.removeIf(it -> it.path("name").asText().equals(JOURNAL) && exists(it, admin));
-        }
+    public static void importInto(RabbitAdmin admin, UnaryOperator<String> passwordOf, String... definitions) {
         // The broker imports permissions before bindings. A service that connected in between would publish its outbox
         // to the journal alone, and the subscribers would miss those events.
-        JsonNode permissions = ((ObjectNode) all).remove("permissions");
-        admin.importDefinitions(all.toString());
-        if (permissions != null) {
-            admin.importDefinitions(
-                    JSON.createObjectNode().set("permissions", permissions).toString());
+        var permissions = new ArrayList<ObjectNode>();
+        for (String each : definitions) {
+            var all = (ObjectNode) parse(withPasswords(each, passwordOf));
+            if (all.path("policies") instanceof ArrayNode policies) {
+                policies.removeIf(it -> it.path("name").asText().equals(JOURNAL) && exists(it, admin));
+            }
+            if (all.remove("permissions") instanceof ArrayNode granted) {
+                permissions.add(JSON.createObjectNode().set("permissions", granted));
+            }
+            admin.importDefinitions(all.toString());
         }
+        permissions.forEach(it -> admin.importDefinitions(it.toString()));
     }
 
     /** Of two policies with one pattern and one priority, the broker applies either. */

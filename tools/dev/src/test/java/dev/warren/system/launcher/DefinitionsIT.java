@@ -31,11 +31,17 @@ class DefinitionsIT {
                 """;
         try {
             String stopsAtTheQueue = definitions.formatted(user, vhost.name(), "unknown");
-            assertThatThrownBy(() -> Definitions.importInto(admin, stopsAtTheQueue, name -> "unused"))
+            assertThatThrownBy(() -> Definitions.importInto(admin, name -> "unused", stopsAtTheQueue))
                     .isInstanceOf(RabbitAdminException.class);
             assertThat(admin.get(permissions)).isEmpty();
 
-            Definitions.importInto(admin, definitions.formatted(user, vhost.name(), "quorum"), name -> "unused");
+            String valid = definitions.formatted(user, vhost.name(), "quorum");
+            String ofAddedService = stopsAtTheQueue.replace("inbox", "added");
+            assertThatThrownBy(() -> Definitions.importInto(admin, name -> "unused", valid, ofAddedService))
+                    .isInstanceOf(RabbitAdminException.class);
+            assertThat(admin.get(permissions)).isEmpty();
+
+            Definitions.importInto(admin, name -> "unused", valid);
 
             assertThat(admin.get(permissions).findValuesAsText("write")).containsExactly(".*");
         } finally {
@@ -49,7 +55,7 @@ class DefinitionsIT {
         String policies = "policies/" + RabbitAdmin.encoded(vhost.name());
         String definitions = TestInfrastructure.withoutUsers(SystemTopology.definitions(vhost.name()));
         var raised = Map.of("pattern", "^events\\.journal$", "definition", Map.of("max-age", "90D"));
-        Definitions.importInto(admin, definitions, user -> "unused");
+        Definitions.importInto(admin, user -> "unused", definitions);
         assertThat(admin.get(policies + "/events.journal")
                         .at("/definition/max-age")
                         .asText())
@@ -58,7 +64,7 @@ class DefinitionsIT {
 
         admin.put(policies + "/events.journal", raised);
         admin.put(policies + "/order-service.events", Map.of("pattern", "^$", "definition", Map.of("max-length", 1)));
-        Definitions.importInto(admin, definitions, user -> "unused");
+        Definitions.importInto(admin, user -> "unused", definitions);
 
         assertThat(admin.get(policies + "/events.journal")
                         .at("/definition/max-age")
@@ -68,7 +74,7 @@ class DefinitionsIT {
 
         admin.delete(policies + "/events.journal");
         admin.put(policies + "/retention", raised);
-        Definitions.importInto(admin, definitions, user -> "unused");
+        Definitions.importInto(admin, user -> "unused", definitions);
 
         assertThat(admin.get(policies).findValuesAsText("name")).doesNotContain("events.journal");
     }
