@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.HttpClients;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -32,10 +32,6 @@ import java.util.stream.StreamSupport;
  */
 public final class RabbitAdmin {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(5))
-            .build();
     private static final Duration USUAL = Duration.ofSeconds(10);
     /** A vhost is made and deleted queue by queue, each flushed to disk, and behind the changes of others. */
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -275,7 +271,7 @@ public final class RabbitAdmin {
     /** The broker closes a connection whose request it has refused without reading; whoever comes next finds out, and comes again. */
     private static HttpResponse<String> exchange(HttpRequest request) throws IOException, InterruptedException {
         try {
-            return HTTP.send(request, BodyHandlers.ofString());
+            return HttpClients.of(request.uri()).send(request, BodyHandlers.ofString());
         } catch (HttpTimeoutException | ConnectException e) {
             throw e;
         } catch (IOException e) {
@@ -283,7 +279,7 @@ public final class RabbitAdmin {
             if (request.method().equals("POST") && !request.uri().getPath().endsWith("/api/definitions")) {
                 throw e;
             }
-            return HTTP.send(request, BodyHandlers.ofString());
+            return HttpClients.of(request.uri()).send(request, BodyHandlers.ofString());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.warren.system;
 
-import dev.warren.extras.settings.Changeable;
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.commands.AfterRestoreCommand;
@@ -41,7 +40,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.UUID;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -95,15 +93,12 @@ public final class Warren {
         // Picocli would search every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (Boolean.getBoolean("warren.training")) {
-            loadCommonClasses();
+            // A command that does not apply to this shop fails, but has loaded its classes too.
+            Training.COMMANDS.stream()
+                    .map(words -> words.toArray(String[]::new))
+                    .forEach(words -> commandLine(words).execute(words));
         }
         System.exit(commandLine(arguments).execute(arguments));
-    }
-
-    /** For the run that writes the AOT cache: many commands need these, and {@code status} does not. */
-    private static void loadCommonClasses() {
-        LoggerFactory.getILoggerFactory();
-        Changeable.names();
     }
 
     /** Contains only the command that the arguments name, if any, because reading all commands takes longer than running most. */

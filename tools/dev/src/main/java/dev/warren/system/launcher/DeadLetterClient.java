@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.HttpClients;
 import dev.warren.messaging.deadletters.Filter;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -36,11 +37,7 @@ public final class DeadLetterClient implements DeadLetterOperations {
     private static final Duration CHANGE_TIMEOUT = Duration.ofHours(1);
 
     /** The application's CSRF token is tied to a cookie. */
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(10))
-            .cookieHandler(new CookieManager())
-            .build();
+    private final HttpClient http;
 
     /** All have the same routes, except for discarding and forecasting. */
     private enum Server {
@@ -54,6 +51,9 @@ public final class DeadLetterClient implements DeadLetterOperations {
     private final Map<String, String> credentials;
 
     private DeadLetterClient(Server server, String api, Map<String, String> credentials) {
+        this.http = HttpClients.builder(URI.create(api))
+                .cookieHandler(new CookieManager())
+                .build();
         this.server = server;
         this.api = api;
         this.credentials = credentials;

@@ -60,9 +60,6 @@ public record DescribedService(
     private static final Pattern JAVA = Pattern.compile("(^|[\\s/])java\\s");
     private static final Pattern COMMAND = Pattern.compile("(?s).*\\S.*");
 
-    private static final ObjectMapper YAML =
-            new YAMLMapper().enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
-
     /** Whether it does on its own what the engine does: it keeps inbox, outbox and dead letters, and tells others of itself. */
     @JsonIgnore
     public boolean isOfEngine() {
@@ -241,6 +238,9 @@ public record DescribedService(
             boolean database,
             @Nullable String build,
             @Nullable String run) {
+
+        private static final ObjectMapper YAML =
+                new YAMLMapper().enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
 
         static final Words NONE = new Words(null, null, Set.of(), Map.of(), Set.of(), Set.of(), false, null, null);
 

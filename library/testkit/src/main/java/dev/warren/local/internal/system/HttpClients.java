@@ -1,0 +1,36 @@
+package dev.warren.local.internal.system;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+
+/** HTTP/1.1 clients that follow no redirects. Thread-safe. */
+public final class HttpClients {
+
+    private static final Map<Boolean, HttpClient> SHARED = new ConcurrentHashMap<>();
+
+    private HttpClients() {}
+
+    /** Returns the client that all callers share for this URI's scheme. */
+    public static HttpClient of(URI target) {
+        return SHARED.computeIfAbsent(isTls(target), tls -> builder(target).build());
+    }
+
+    /** The client can only be used for this URI's scheme. */
+    public static HttpClient.Builder builder(URI target) {
+        var builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10));
+        // The JDK would initialize TLS even for plain HTTP, which takes an eighth of a short command's time.
+        return isTls(target)
+                ? builder
+                : builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+    }
+
+    private static boolean isTls(URI target) {
+        return "https".equalsIgnoreCase(target.getScheme());
+    }
+}
