@@ -2,13 +2,8 @@ package dev.warren.system.commands;
 
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.launcher.Instance;
-import dev.warren.system.launcher.RotatingLog;
 import dev.warren.system.launcher.Service;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -34,9 +29,10 @@ final class Logs implements AutoCloseable {
      * The logs in a folder.
      *
      * @param whose a service, for all of its instances, or the label of one instance; null for every service
+     * @param wanted an ASCII text, without which an entry may be left out; null to read every line
      * @throws LocalException {@code NO_SUCH_SERVICE}, {@code NO_LOGS}
      */
-    static Logs in(Path folder, List<Service> services, String whose) {
+    static Logs in(Path folder, List<Service> services, @Nullable String whose, @Nullable String wanted) {
         if (whose != null && Instance.of(whose, services).isEmpty()) {
             throw new LocalException(
                     "NO_SUCH_SERVICE",
@@ -52,7 +48,7 @@ final class Logs implements AutoCloseable {
                                 .service()
                                 .label()
                                 .equals(whose))
-                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label))
+                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label, wanted))
                 .toList();
         if (files.isEmpty()) {
             throw new LocalException(
@@ -66,7 +62,7 @@ final class Logs implements AutoCloseable {
     /** The logs of the shop's own services, of which there may be none. */
     static Logs ofShop(Path folder) {
         return new Logs(labels(folder, Service.ALL).stream()
-                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label))
+                .map(label -> new LogFile(folder.resolve(label + SUFFIX), label, null))
                 .toList());
     }
 
@@ -104,73 +100,6 @@ final class Logs implements AutoCloseable {
     @Override
     public void close() {
         files.forEach(LogFile::close);
-    }
-
-    /** The log of one instance, read line by line while it grows and is rotated. For one thread. */
-    private static final class LogFile implements AutoCloseable {
-
-        private final Path path;
-        private final String instance;
-        private final InputStream bytes;
-        private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
-        private @Nullable LogLine before;
-        private @Nullable LogLine next;
-
-        /** @throws LocalException {@code LOG_UNREADABLE} */
-        LogFile(Path path, String instance) {
-            this.path = path;
-            this.instance = instance;
-            try {
-                this.bytes = new BufferedInputStream(RotatingLog.fromStart(path));
-            } catch (IOException e) {
-                throw unreadable(e);
-            }
-        }
-
-        /** The next line without taking it; empty as long as there is no whole one. */
-        Optional<LogLine> peek() {
-            if (next == null) {
-                String text = line();
-                next = text == null ? null : LogLine.after(before, instance, text);
-            }
-            return Optional.ofNullable(next);
-        }
-
-        LogLine take() {
-            LogLine taken = peek().orElseThrow();
-            before = taken;
-            next = null;
-            return taken;
-        }
-
-        private @Nullable String line() {
-            try {
-                for (int read = bytes.read(); read >= 0; read = bytes.read()) {
-                    if (read == '\n') {
-                        String line = begun.toString(StandardCharsets.UTF_8);
-                        begun.reset();
-                        return line;
-                    }
-                    begun.write(read);
-                }
-                return null;
-            } catch (IOException e) {
-                throw unreadable(e);
-            }
-        }
-
-        private LocalException unreadable(IOException e) {
-            return new LocalException("LOG_UNREADABLE", path + " cannot be read: " + e.getMessage(), e);
-        }
-
-        @Override
-        public void close() {
-            try {
-                bytes.close();
-            } catch (IOException e) {
-                throw unreadable(e);
-            }
-        }
     }
 
     /**

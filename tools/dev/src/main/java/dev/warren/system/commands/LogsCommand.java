@@ -7,9 +7,12 @@ import dev.warren.system.launcher.Service;
 import dev.warren.system.launcher.StateFile;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -29,6 +32,10 @@ public final class LogsCommand extends WritingCommand {
 
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration LONG = Duration.ofDays(1);
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t]]");
+
+    /** Checking the output flushes it. */
+    private static final int LINES_PER_CHECK = 1_000;
 
     @Parameters(
             arity = "0..1",
@@ -52,7 +59,7 @@ public final class LogsCommand extends WritingCommand {
     public Integer call() {
         Home home = Home.here();
         List<Service> services = StateFile.of(home).read().all();
-        try (Logs logs = Logs.in(home.logs(), services, service);
+        try (Logs logs = Logs.in(home.logs(), services, service, Objects.toString(order, null));
                 OrderLines ofOrder = order == null ? null : new OrderLines(order.toString(), home.logs())) {
             boolean isRead = print(logs, ofOrder, services);
             while (follow && isRead) {
@@ -66,24 +73,27 @@ public final class LogsCommand extends WritingCommand {
     /** What there is now; false when whoever reads it, such as {@code head}, has gone. */
     private boolean print(Logs logs, @Nullable OrderLines ofOrder, List<Service> services) {
         PrintWriter out = out();
+        var prefixes = new HashMap<String, String>();
+        long lines = 0;
         for (Optional<Logs.LogLine> line = logs.next(); line.isPresent(); line = logs.next()) {
             if (ofOrder == null || ofOrder.includes(line.get())) {
-                out.println(shown(line.get(), services, Ansi.AUTO));
+                String prefix = prefixes.computeIfAbsent(line.get().instance(), it -> prefix(it, services, Ansi.AUTO));
+                out.print(prefix + shown(line.get()) + System.lineSeparator());
             }
-            if (out.checkError()) {
+            if (++lines % LINES_PER_CHECK == 0 && out.checkError()) {
                 return false;
             }
         }
-        return true;
+        return !out.checkError();
+    }
+
+    static String prefix(String instance, List<Service> services, Ansi ansi) {
+        var colour = Instance.of(instance, services).orElseThrow().service().colour();
+        return ansi.string("@|%s %-20s|@".formatted(colour, instance)) + "  ";
     }
 
     /** A stack trace must not control the terminal, whatever is in its messages. */
-    static String shown(Logs.LogLine line, List<Service> services, Ansi ansi) {
-        var colour =
-                Instance.of(line.instance(), services).orElseThrow().service().colour();
-        return "%s  %s"
-                .formatted(
-                        ansi.string("@|%s %-20s|@".formatted(colour, line.instance())),
-                        line.text().replaceAll("[\\p{Cntrl}&&[^\\t]]", "?"));
+    static String shown(Logs.LogLine line) {
+        return CONTROL.matcher(line.text()).replaceAll("?");
     }
 }

@@ -13,6 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Help.Ansi;
@@ -110,7 +113,7 @@ class LogsTest {
     @Test
     void what_is_written_later_is_read_later_and_only_as_whole_lines() throws IOException {
         Path file = log("user-service", "2026-11-21T00:00:00.100 one\n2026-11-21T00:00:00.200 tw");
-        try (var logs = Logs.in(folder, Service.ALL, null)) {
+        try (var logs = Logs.in(folder, Service.ALL, null, null)) {
             assertThat(logs.next()).isPresent();
             assertThat(logs.next()).isEmpty();
             assertThat(logs.hasNext()).isFalse();
@@ -124,7 +127,7 @@ class LogsTest {
     void rotated_files_come_first_and_a_follower_misses_no_line_of_a_rotation() throws IOException {
         Files.writeString(folder.resolve("user-service.log.1"), "2026-11-21T00:00:00.100 one\n");
         Path file = log("user-service", "2026-11-21T00:00:00.200 two\n");
-        try (var logs = Logs.in(folder, Service.ALL, null)) {
+        try (var logs = Logs.in(folder, Service.ALL, null, null)) {
             assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.100 one");
             assertThat(logs.next()).map(LogLine::text).contains("2026-11-21T00:00:00.200 two");
             assertThat(logs.hasNext()).isFalse();
@@ -153,11 +156,11 @@ class LogsTest {
 
     @Test
     void a_service_that_is_none_and_a_folder_without_logs_are_told() {
-        assertThatThrownBy(() -> Logs.in(folder, Service.ALL, "nobody-service"))
+        assertThatThrownBy(() -> Logs.in(folder, Service.ALL, "nobody-service", null))
                 .isInstanceOf(LocalException.class)
                 .hasMessageContaining("NO_SUCH_SERVICE")
                 .hasMessageContaining("order-service");
-        assertThatThrownBy(() -> Logs.in(folder.resolve("nowhere"), Service.ALL, null))
+        assertThatThrownBy(() -> Logs.in(folder.resolve("nowhere"), Service.ALL, null, null))
                 .hasMessageContaining("./warren up");
     }
 
@@ -165,9 +168,51 @@ class LogsTest {
     void each_service_has_its_colour_where_there_are_colours_and_no_line_controls_the_terminal() {
         var line = LogLine.after(null, "payment-service-2", "2026-11-21T00:00:00.100 \u001b[2J@|red x|@");
 
-        assertThat(LogsCommand.shown(line, Service.ALL, Ansi.OFF))
+        assertThat(LogsCommand.prefix(line.instance(), Service.ALL, Ansi.OFF) + LogsCommand.shown(line))
                 .isEqualTo("payment-service-2     2026-11-21T00:00:00.100 ?[2J@|red x|@");
-        assertThat(LogsCommand.shown(line, Service.ALL, Ansi.ON)).startsWith("\u001b[32mpayment-service-2");
+        assertThat(LogsCommand.prefix(line.instance(), Service.ALL, Ansi.ON)).startsWith("\u001b[32mpayment-service-2");
+    }
+
+    @Test
+    void the_search_for_an_order_parses_few_lines_and_finds_the_same_as_reading_all() {
+        var random = new Random(7);
+        String other = "01a2f685-4e78-7596-a2cb-be794b065951";
+        List<String> usual = List.of(
+                "2026-11-21T00:00:00.100 INFO  größer order=" + other,
+                "\tat somewhere",
+                "Traceback (most recent call last):",
+                "  File points.py",
+                "printed " + other,
+                "");
+        List<String> wanted = List.of(
+                "2026-11-21T00:00:00.100 INFO  größer order=" + ORDER, "printed " + ORDER, "Caused by: " + ORDER);
+        log(
+                "order-service",
+                Stream.generate(() -> random.nextInt(300) == 0 ? wanted : usual)
+                        .map(lines -> lines.get(random.nextInt(lines.size())) + "\n")
+                        .limit(60_000)
+                        .collect(Collectors.joining()));
+
+        List<LogLine> all = lines(null);
+        try (var ofOrder = new OrderLines(ORDER, folder)) {
+            assertThat(texts(null, ORDER))
+                    .hasSizeGreaterThan(100)
+                    .isEqualTo(all.stream()
+                            .filter(ofOrder::includes)
+                            .map(LogLine::text)
+                            .toList());
+        }
+        assertThat(all).hasSize(60_000).noneMatch(it -> it.text().contains("\uFFFD"));
+        assertThat(lines(ORDER)).hasSizeLessThan(6_000);
+    }
+
+    private List<LogLine> lines(String wanted) {
+        try (var logs = Logs.in(folder, Service.ALL, null, wanted)) {
+            return Stream.generate(logs::next)
+                    .takeWhile(Optional::isPresent)
+                    .map(Optional::orElseThrow)
+                    .toList();
+        }
     }
 
     private Path log(String label, String text) {
@@ -180,7 +225,7 @@ class LogsTest {
 
     private List<String> texts(String whose, String order) {
         var texts = new ArrayList<String>();
-        try (var logs = Logs.in(folder, Service.ALL, whose);
+        try (var logs = Logs.in(folder, Service.ALL, whose, order);
                 var ofOrder = new OrderLines(String.valueOf(order), folder)) {
             for (Optional<LogLine> line = logs.next(); line.isPresent(); line = logs.next()) {
                 line.filter(it -> order == null || ofOrder.includes(it)).ifPresent(it -> texts.add(it.text()));
