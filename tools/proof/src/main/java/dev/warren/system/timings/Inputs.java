@@ -8,6 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,8 @@ final class Inputs {
             case "type" -> data.messages.repairableType();
             case "day" -> Copies.NEWEST_DAY.minusDays(bySize(0, 1));
             case "start" -> data.start;
+            case "startSecond" -> data.start.getEpochSecond();
+            case "midnight" -> data.start.truncatedTo(ChronoUnit.DAYS).toEpochMilli();
             case "end" -> bySize(data.afterKnownOrders, data.afterFirstOrders);
             case "customer" -> data.largeCustomer;
             case "exported" -> bySize(data.smallCustomer, data.regularCustomer);
