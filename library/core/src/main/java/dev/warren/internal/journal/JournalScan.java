@@ -40,7 +40,12 @@ public final class JournalScan implements AutoCloseable {
      * @param end the result of {@link #end}, which must not be negative
      */
     public JournalScan(Connection broker, Object start, long end) throws IOException {
-        cursor = new Cursor(broker, start instanceof Instant time ? Date.from(time) : start, PREFETCH);
+        this(broker, start, end, PREFETCH);
+    }
+
+    /** @param prefetch how many entries the broker sends ahead, which are wasted if the scan is closed early */
+    public JournalScan(Connection broker, Object start, long end, int prefetch) throws IOException {
+        cursor = new Cursor(broker, start instanceof Instant time ? Date.from(time) : start, prefetch);
         this.end = end;
     }
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexedScan implements AutoCloseable {
 
+    /** Small, because each skip and each full page discards the entries that the broker has sent ahead. */
+    private static final int PREFETCH = 64;
+
     private final Journal journal;
     private final Connection broker;
     private final long end;
@@ -32,7 +35,7 @@ final class IndexedScan implements AutoCloseable {
         this.broker = broker;
         this.end = end;
         isSkippable = segment -> segment.last().offset() <= end && !isNeeded.test(segment);
-        scan = new JournalScan(broker, start, end);
+        scan = new JournalScan(broker, start, end, PREFETCH);
     }
 
     /** Returns the next entry, or null at the end. Of skipped segments, it returns only the very last entry. */
@@ -60,7 +63,7 @@ final class IndexedScan implements AutoCloseable {
         }
         unindexed = null;
         scan.close();
-        scan = new JournalScan(broker, target.offset(), end);
+        scan = new JournalScan(broker, target.offset(), end, PREFETCH);
         Entry entry = read();
         if (entry == null || !entry.position().equals(target)) {
             // The broker has dropped these entries since, or was restored to an earlier state.

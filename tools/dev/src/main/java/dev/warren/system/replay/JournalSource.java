@@ -132,7 +132,7 @@ public final class JournalSource implements Source {
         var messages = new ArrayList<Told>();
         try (Connection broker = Connections.open(administrator, CONNECTION)) {
             for (long offset : offsets) {
-                try (var scan = new JournalScan(broker, offset, offset)) {
+                try (var scan = new JournalScan(broker, offset, offset, 1)) {
                     Delivery entry = scan.next();
                     if (entry == null) {
                         throw new IOException("it no longer has the entry at offset " + offset);
