@@ -2,11 +2,12 @@ package dev.warren.local.internal.system;
 
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 
 /** HTTP/1.1 clients that follow no redirects. Thread-safe. */
 public final class HttpClients {
@@ -24,10 +25,18 @@ public final class HttpClients {
     public static HttpClient.Builder builder(URI target) {
         var builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10));
-        // The JDK would initialize TLS even for plain HTTP, which takes an eighth of a short command's time.
-        return isTls(target)
-                ? builder
-                : builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+        return isTls(target) ? builder : builder.sslContext(withoutCertificates());
+    }
+
+    /** The default context reads all certificates of the JDK, which a short command with plain HTTP would notice. */
+    private static SSLContext withoutCertificates() {
+        try {
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[0], null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This JDK has no working TLS provider", e);
+        }
     }
 
     private static boolean isTls(URI target) {
