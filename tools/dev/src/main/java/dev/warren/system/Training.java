@@ -19,7 +19,8 @@ final class Training {
                     "gaps list",
                     // The id has a time after the end of the journal, so no entry is read.
                     "record --order 1fffffff-0000-7000-8000-000000000000",
-                    "replay --from 2000-01-01T00:00:00Z --to 2000-01-01T00:00:01Z --to-queue order-service.events --dry-run")
+                    "replay --dry-run --from 2000-01-01T00:00:00Z --to 2000-01-01T00:00:01Z"
+                            + " --to-queue order-service.events")
             .map(line -> List.of(line.split(" ", -1)))
             .toList();
 
