@@ -34,6 +34,7 @@ import dev.warren.system.text.Typed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.ConnectException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -137,6 +138,8 @@ public final class Warren {
 
     private static CommandLine configure(CommandLine warren) {
         withHelp(warren);
+        // Picocli's own writer hides the errors of System.out, by which a command notices that its pipe is closed.
+        warren.setOut(new PrintWriter(System.out, true, Charset.defaultCharset()));
         warren.registerConverter(UUID.class, Typed::id).registerConverter(Instant.class, Typed::time);
         var usual = warren.getParameterExceptionHandler();
         warren.setParameterExceptionHandler((wrong, arguments) -> {

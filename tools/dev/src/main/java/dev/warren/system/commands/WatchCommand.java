@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -46,7 +47,7 @@ public final class WatchCommand extends WritingCommand {
         Running running = Running.partlyIn(Home.here());
         var screen = new Screen(new Lanes(running.services(), Ansi.AUTO, ZoneId.systemDefault()));
         try (EventSource feed = running.events(query, screen)) {
-            feed.open(null).ended().join();
+            CompletableFuture.anyOf(feed.open(null).ended(), screen.pipeClosed).join();
             return 0;
         } catch (CompletionException e) {
             throw e.getCause() instanceof LocalException refused ? refused : e;
@@ -56,6 +57,7 @@ public final class WatchCommand extends WritingCommand {
     private final class Screen implements EventSource.Listener {
 
         private final Lanes lanes;
+        private final CompletableFuture<Void> pipeClosed = new CompletableFuture<>();
         private boolean isOpen;
 
         Screen(Lanes lanes) {
@@ -71,6 +73,9 @@ public final class WatchCommand extends WritingCommand {
         public void event(Event event) {
             if (event.type().contains(".")) {
                 out().println(lanes.line(event.data()));
+                if (out().checkError()) {
+                    pipeClosed.complete(null);
+                }
             } else if (event.type().equals("reset")) {
                 err().println("Some events were missed and are no longer stored. Continuing with the oldest"
                         + " available event.");
