@@ -19,12 +19,14 @@ import dev.warren.Workshop.Note;
 import dev.warren.internal.jdbc.Schema;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.deadletters.Filter;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,12 +111,8 @@ class RowsReadIT {
         workshop.execute(
                 "update publishing set last_at = now() + interval '1 hour'; create rule no_outage as on update to publishing do instead nothing");
         Warren warren = startService();
-        await().until(() -> workshop.texts(
-                                "select 1 from pg_index where indisvalid and indexrelid::regclass::text ~ '%s'"
-                                        .formatted(
-                                                "_finished|_recurring|audit_by_subject|(held_events|suspects|redrives)_by_time"))
-                        .size()
-                == 6);
+        awaitIndexes(
+                7, "_finished|letters_by_type|_recurring|audit_by_subject|(held_events|suspects|redrives)_by_time");
         workshop.execute(RETRIES);
         long began = System.nanoTime();
         Map<String, Long> full = measure(warren, "full");
@@ -127,6 +125,32 @@ class RowsReadIT {
                 .allSatisfy(it -> assertThat(full.get(it))
                         .as(it)
                         .isLessThan(2 * empty.get(it) + periods * (NOISE + SAMPLES.getOrDefault(it, 0))));
+    }
+
+    @Test
+    void finding_the_dead_letters_of_one_type_reads_no_others() throws Exception {
+        startService().close();
+        FullTables.fill(workshop.database, "dead_letters", 20_000);
+        workshop.execute("update dead_letters set status = 'PARKED'; analyze dead_letters");
+        Warren warren = startService();
+        awaitIndexes(2, "dead_letters_(finished|by_type)");
+        var ofType = new Filter(Filter.PARKED.status(), Optional.of("workshop.rare.v1"), Optional.empty());
+        long before = rowsRead().get("dead_letters");
+
+        // Often enough for PostgreSQL to consider a cached plan.
+        for (int i = 0; i < 20; i++) {
+            assertThat(warren.deadLetters().list(Filter.PARKED, Optional.empty(), 1))
+                    .hasSize(1);
+            assertThat(warren.deadLetters().list(ofType, Optional.empty(), 50)).isEmpty();
+            assertThat(warren.deadLetters().forecast(ofType)).hasToString("0 of 0 would be handled");
+        }
+
+        assertThat(rowsRead().get("dead_letters") - before).isLessThan(3L * SAMPLES.get("dead_letters"));
+    }
+
+    private void awaitIndexes(int count, String names) {
+        String valid = "select 1 from pg_index where indisvalid and indexrelid::regclass::text ~ '%s'".formatted(names);
+        await().until(() -> workshop.texts(valid).size() == count);
     }
 
     private Map<String, Long> measure(Warren warren, String run) throws Exception {

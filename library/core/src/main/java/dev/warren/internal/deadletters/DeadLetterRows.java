@@ -99,10 +99,6 @@ public final class DeadLetterRows {
             where %s status = 'REDRIVEN' and case when handler = ?
                 then not exists (select from /*warren.*/outbox where outbox.id = dead_letters.id) else %s end""".formatted(IS_OWN, IS_IN_INBOX);
 
-    private static final String MATCHING = """
-            (?::text is null or status = ?) and (?::text is null or type = ?)
-            and (?::text is null or position(lower(?) in lower(reason)) > 0)""";
-
     private static final String DISCARD = """
             with discarded as (
                 update /*warren.*/dead_letters
@@ -206,7 +202,7 @@ public final class DeadLetterRows {
         var values = matching(filter);
         values.add(below.orElse(ABOVE_ALL));
         values.add(limit);
-        String page = MATCHING + " and id < ? order by id desc limit ?";
+        String page = condition(filter) + " and id < ? order by id desc limit ?";
         return select(transaction, 0, page, DeadLetterRows::listed, values.toArray());
     }
 
@@ -222,7 +218,7 @@ public final class DeadLetterRows {
     }
 
     List<UUID> ids(Connection connection, Filter filter) throws SQLException {
-        String select = "select id from /*warren.*/dead_letters where " + IS_OWN + MATCHING + " order by id";
+        String select = "select id from /*warren.*/dead_letters where " + IS_OWN + condition(filter) + " order by id";
         return Sql.select(
                 connection, select, row -> row.id("id"), own(matching(filter).toArray()));
     }
@@ -334,12 +330,20 @@ public final class DeadLetterRows {
         return Recipient.of(participant, letter.handler()).bodyHash(body);
     }
 
+    /** Has only the parts that the filter sets, because a cached plan could use no index for an optional part. */
+    private static String condition(Filter filter) {
+        return "true"
+                + (filter.status().isPresent() ? " and status = ?" : "")
+                + (filter.type().isPresent() ? " and type = ?" : "")
+                + (filter.reason().isPresent() ? " and position(lower(?) in lower(reason)) > 0" : "");
+    }
+
+    /** Returns the values for {@link #condition}. */
     private static List<Object> matching(Filter filter) {
         var values = new ArrayList<>();
-        for (var part : List.of(filter.status().map(Enum::name), filter.type(), filter.reason())) {
-            values.add(part.orElse(null));
-            values.add(part.orElse(null));
-        }
+        filter.status().ifPresent(values::add);
+        filter.type().ifPresent(values::add);
+        filter.reason().ifPresent(values::add);
         return values;
     }
 

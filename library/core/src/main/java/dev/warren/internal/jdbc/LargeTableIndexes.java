@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the indexes that periodic work needs once a table is large. These tables usually stay small, and a migration
+ * Builds the indexes that queries need once a table is large. These tables usually stay small, and a migration
  * of the library could not build an index without blocking writes. Thread-safe.
  */
 public final class LargeTableIndexes {
@@ -39,6 +39,7 @@ public final class LargeTableIndexes {
         this.database = database;
         this.settings = settings;
         add("dead_letters", "finished", "(last_failed_at) where status in ('HANDLED', 'DISCARDED')");
+        add("dead_letters", "by_type", "(type, status, id)");
         add("held_events", "by_time", "(held_at)");
         add("suspects", "by_time", "(last_at)");
         add("redrives", "by_time", "(updated_at)");
