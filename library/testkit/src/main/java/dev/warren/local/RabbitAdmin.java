@@ -32,6 +32,7 @@ import java.util.stream.StreamSupport;
  */
 public final class RabbitAdmin {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration USUAL = Duration.ofSeconds(10);
     /** A vhost is made and deleted queue by queue, each flushed to disk, and behind the changes of others. */
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -270,8 +271,9 @@ public final class RabbitAdmin {
 
     /** The broker closes a connection whose request it has refused without reading; whoever comes next finds out, and comes again. */
     private static HttpResponse<String> exchange(HttpRequest request) throws IOException, InterruptedException {
+        var http = HttpClients.of(request.uri(), CONNECT_TIMEOUT);
         try {
-            return HttpClients.of(request.uri()).send(request, BodyHandlers.ofString());
+            return http.send(request, BodyHandlers.ofString());
         } catch (HttpTimeoutException | ConnectException e) {
             throw e;
         } catch (IOException e) {
@@ -279,7 +281,7 @@ public final class RabbitAdmin {
             if (request.method().equals("POST") && !request.uri().getPath().endsWith("/api/definitions")) {
                 throw e;
             }
-            return HttpClients.of(request.uri()).send(request, BodyHandlers.ofString());
+            return http.send(request, BodyHandlers.ofString());
         }
     }
 

@@ -51,7 +51,7 @@ public final class DeadLetterClient implements DeadLetterOperations {
     private final Map<String, String> credentials;
 
     private DeadLetterClient(Server server, String api, Map<String, String> credentials) {
-        this.http = HttpClients.builder(URI.create(api))
+        this.http = HttpClients.builder(URI.create(api), Duration.ofSeconds(10))
                 .cookieHandler(new CookieManager())
                 .build();
         this.server = server;

@@ -191,7 +191,7 @@ public final class Edge {
     private <T> HttpResponse<T> exchange(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body)
             throws IOException {
         try {
-            return HttpClients.of(base).send(request.build(), body);
+            return HttpClients.of(base, TIMEOUT).send(request.build(), body);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while waiting for an HTTP response");

@@ -156,7 +156,7 @@ class LogsTest {
 
     @Test
     void a_service_that_is_none_and_a_folder_without_logs_are_told() {
-        assertThatThrownBy(() -> Logs.in(folder, Service.ALL, "nobody-service", null))
+        assertThatThrownBy(() -> Logs.in(folder, Service.ALL, "unknown-service", null))
                 .isInstanceOf(LocalException.class)
                 .hasMessageContaining("NO_SUCH_SERVICE")
                 .hasMessageContaining("order-service");

@@ -12,19 +12,23 @@ import javax.net.ssl.TrustManager;
 /** HTTP/1.1 clients that follow no redirects. Thread-safe. */
 public final class HttpClients {
 
-    private static final Map<Boolean, HttpClient> SHARED = new ConcurrentHashMap<>();
+    private record Key(boolean isTls, Duration connectTimeout) {}
+
+    private static final Map<Key, HttpClient> SHARED = new ConcurrentHashMap<>();
 
     private HttpClients() {}
 
-    /** Returns the client that all callers share for this URI's scheme. */
-    public static HttpClient of(URI target) {
-        return SHARED.computeIfAbsent(isTls(target), tls -> builder(target).build());
+    /** Returns the client that all callers share for this URI's scheme and this timeout. */
+    public static HttpClient of(URI target, Duration connectTimeout) {
+        return SHARED.computeIfAbsent(
+                new Key(isTls(target), connectTimeout),
+                key -> builder(target, connectTimeout).build());
     }
 
     /** The client can only be used for this URI's scheme. */
-    public static HttpClient.Builder builder(URI target) {
+    public static HttpClient.Builder builder(URI target, Duration connectTimeout) {
         var builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10));
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
         return isTls(target) ? builder : builder.sslContext(withoutCertificates());
     }
 

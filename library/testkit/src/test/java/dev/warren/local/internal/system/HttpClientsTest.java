@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +27,16 @@ class HttpClientsTest {
                 .contains("TLSv1.3");
     }
 
+    @Test
+    void each_caller_keeps_its_connect_timeout() {
+        for (Duration timeout : List.of(Duration.ofSeconds(5), Duration.ofSeconds(30))) {
+            assertThat(HttpClients.of(URI.create("http://127.0.0.1:8080"), timeout)
+                            .connectTimeout())
+                    .contains(timeout);
+        }
+    }
+
     private static SSLContext contextOf(String target) {
-        return HttpClients.of(URI.create(target)).sslContext();
+        return HttpClients.of(URI.create(target), Duration.ofSeconds(5)).sslContext();
     }
 }
