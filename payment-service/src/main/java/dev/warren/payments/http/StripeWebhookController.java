@@ -8,7 +8,6 @@ import dev.warren.messaging.UnavailableException;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.Signalled;
-import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.stripe.StripeEvents;
 import dev.warren.payments.storage.Payments;
@@ -110,10 +109,9 @@ final class StripeWebhookController {
 
     /** The account may have payments that are not ours. Most events only report a capture that is already stored. */
     private CompletableFuture<?> look(StripeEvents.Signal signal) throws SQLException {
-        var payment = payments.withReference(signal.reference())
-                .filter(it -> signal.isAboutReturns() || it.status() != PaymentStatus.CAPTURED);
-        return payment.isEmpty()
+        var order = payments.orderOfCapture(signal.reference(), !signal.isAboutReturns());
+        return order.isEmpty()
                 ? CompletableFuture.completedFuture(signal)
-                : commands.submit(new Signalled(new OrderId(payment.get().orderId()), signal.isAboutReturns()));
+                : commands.submit(new Signalled(new OrderId(order.get()), signal.isAboutReturns()));
     }
 }

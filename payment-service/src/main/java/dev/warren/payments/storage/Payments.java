@@ -152,6 +152,17 @@ public final class Payments {
                 .findFirst();
     }
 
+    /**
+     * Returns the order that a capture belongs to.
+     *
+     * @param unlessCaptured whether to return nothing if the payment's status is {@code CAPTURED}
+     */
+    public Optional<UUID> orderOfCapture(String reference, boolean unlessCaptured) throws SQLException {
+        String sql = "select order_id from payments where capture_reference = ? and not (? and status = 'CAPTURED')";
+        return Sql.select(database, sql, row -> row.id("order_id"), reference, unlessCaptured).stream()
+                .findFirst();
+    }
+
     /** Payments that only somebody can bring to an end, oldest first. */
     public List<PaymentSummary> stuck(int limit) throws SQLException {
         return query(Optional.empty(), STUCK, limit);
