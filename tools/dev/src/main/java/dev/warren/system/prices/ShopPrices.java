@@ -27,6 +27,9 @@ import java.util.function.Consumer;
  */
 public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> notes) {
 
+    /** An import of more articles reads the whole list, which takes one request for 200 prices. */
+    private static final int MAX_READ_SINGLY = 50;
+
     public List<Price> all() {
         var all = new ArrayList<Price>();
         forEach(Optional.empty(), all::add);
@@ -55,20 +58,24 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
         var listed = new ArrayList<Price>();
         // The shop's list can be the sum of many files, so only the SKUs of the other articles are kept.
         var others = new LinkedHashSet<String>();
-        forEach(Optional.empty(), it -> {
-            if (Collections.binarySearch(articles, it.sku()) >= 0) {
-                listed.add(it);
-            } else {
-                others.add(it.sku());
-            }
-        });
+        if (removesOthers || articles.size() > MAX_READ_SINGLY) {
+            forEach(Optional.empty(), it -> {
+                if (Collections.binarySearch(articles, it.sku()) >= 0) {
+                    listed.add(it);
+                } else if (removesOthers) {
+                    others.add(it.sku());
+                }
+            });
+        } else {
+            articles.forEach(sku -> forEach(Optional.of(sku), listed::add));
+        }
         if (!allowsFree) {
             PriceImport.requireNothingNewIsFree(listed, file.prices());
         }
         apply(PriceImport.changes(listed, file.prices(), missing, Instant.now()));
-        int count = removesOthers ? remove(others, file) : others.size();
-        report.accept("Prices imported: %s. SKUs in the file: %s. Other SKUs %s: %s."
-                .formatted(file.prices().size(), articles.size(), removesOthers ? "removed" : "kept", count));
+        String rest = removesOthers ? "removed: " + remove(others, file) : "were kept";
+        report.accept("Prices imported: %s. SKUs in the file: %s. Other SKUs %s."
+                .formatted(file.prices().size(), articles.size(), rest));
     }
 
     /** Returns the number of articles that were removed. */

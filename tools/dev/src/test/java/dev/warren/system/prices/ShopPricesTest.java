@@ -30,6 +30,7 @@ class ShopPricesTest extends PriceFileFixture {
               {"sku": "MUG", "price": {"amount": "7.00", "currency": "EUR"}}]}""";
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
+    private final List<String> queries = new CopyOnWriteArrayList<>();
     private final List<String> report = new ArrayList<>();
     private HttpServer server;
     private ShopPrices prices;
@@ -40,6 +41,7 @@ class ShopPricesTest extends PriceFileFixture {
         server.createContext("/prices", exchange -> {
             if (exchange.getRequestMethod().equals("GET")) {
                 String query = exchange.getRequestURI().getQuery();
+                queries.add(query);
                 var page = (ObjectNode) new ObjectMapper().readTree(LISTED);
                 page.withArray("items")
                         .removeIf(it -> query.contains("sku=")
@@ -113,7 +115,31 @@ class ShopPricesTest extends PriceFileFixture {
         assertThat(changes).singleElement().asString().contains("POST", "12.00", "10.00", "\"until\":\"2999-01-01T");
         assertThat(report)
                 .containsExactly(
-                        "Added:   TEA at USD 12.00", "Prices imported: 1. SKUs in the file: 1. Other SKUs kept: 2.");
+                        "Added:   TEA at USD 12.00", "Prices imported: 1. SKUs in the file: 1. Other SKUs were kept.");
+    }
+
+    @Test
+    void a_short_file_reads_only_the_prices_of_its_own_articles() throws IOException {
+        read("sku,currency,amount\nJAM,EUR,5.00\nPOT,EUR,30.00");
+
+        prices.importFrom(contents, REFUSE, false, false);
+
+        assertThat(queries).containsExactly("limit=200&sku=JAM", "limit=200&sku=POT");
+        assertThat(report).contains("Removed: JAM at EUR 4.00", "Added:   JAM at EUR 5.00");
+    }
+
+    @Test
+    void a_long_file_is_compared_with_the_whole_list() throws IOException {
+        var csv = new StringBuilder("sku,currency,amount\nJAM,EUR,5.00\n");
+        for (int i = 0; i < 50; i++) {
+            csv.append("POT-%s,EUR,30.00\n".formatted(i));
+        }
+        read(csv.toString());
+
+        prices.importFrom(contents, REFUSE, false, false);
+
+        assertThat(queries).containsExactly("limit=200");
+        assertThat(report).contains("Removed: JAM at EUR 4.00").noneMatch(it -> it.contains("MUG"));
     }
 
     @Test
