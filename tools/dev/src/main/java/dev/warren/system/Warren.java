@@ -94,10 +94,7 @@ public final class Warren {
         // Picocli would search every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (Boolean.getBoolean("warren.training")) {
-            // A command that does not apply to this shop fails, but has loaded its classes too.
-            Training.COMMANDS.stream()
-                    .map(words -> words.toArray(String[]::new))
-                    .forEach(words -> commandLine(words).execute(words));
+            Training.run(words -> commandLine(words).execute(words));
         }
         System.exit(commandLine(arguments).execute(arguments));
     }
