@@ -45,7 +45,7 @@ final class PricesHelp {
             A file can have 5 MB, or 50 MB unpacked. Its visible sheets together can
             have 250,000 rows and 5,000,000 cells, of which 1,000,000 are not empty. The
             prices of one article must fit into 64 KiB of JSON, which is about 500 with
-            dates.
+            dates, and fewer with a name and a tax rate.
 
             CSV is UTF-8, or UTF-16 with a byte order mark, and is separated by commas,
             semicolons, tabs or vertical bars. In Excel, save it as "CSV UTF-8". Save

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of one table. Each becomes a price, is reported as passed over, or is an error. */
 final class PriceRows {
     private static final int MAX_REPORTED_ERRORS = 20;
+    private static final int MAX_LINES_NAMED = 20;
     private static final Pattern VALID_NAME = Pattern.compile(OrderRequest.TEXT);
     private static final Pattern LINE_BREAK = Pattern.compile("\\p{Cc}+");
 
@@ -184,13 +185,19 @@ final class PriceRows {
         List<Price> prices = lines.stream().map(Line::price).toList();
         Price.contradiction(prices)
                 .or(() -> PriceRequests.excess(prices))
-                .ifPresent(it -> error("%s (lines %.200s%s)"
+                .ifPresent(it -> error("%s (lines %s%s)"
                         .formatted(
                                 it,
-                                lines.stream()
-                                        .map(line -> String.valueOf(line.number()))
-                                        .collect(Collectors.joining(", ")),
+                                numbers(lines),
                                 table.isWorksheet() ? "; a merged cell counts in each of its rows" : "")));
+    }
+
+    private static String numbers(List<Line> lines) {
+        int more = lines.size() - MAX_LINES_NAMED;
+        return lines.stream()
+                .limit(MAX_LINES_NAMED)
+                .map(line -> String.valueOf(line.number()))
+                .collect(Collectors.joining(", ", "", more > 0 ? " and %s more".formatted(more) : ""));
     }
 
     private Amounts amounts(List<Row> rows) {

@@ -90,7 +90,7 @@ class ShopPricesTest extends PriceFileFixture {
                 .hasMessageContainingAll("PRICES_TOO_MANY", "JAM would have 603 prices");
         assertThat(changes).isEmpty();
         assertThatThrownBy(() -> read(csv.toString()))
-                .hasMessageContainingAll("JAM would have 600 prices", "lines 3, 4");
+                .hasMessageContainingAll("JAM would have 600 prices", "lines 3, 4", "22 and 580 more)");
     }
 
     @Test
