@@ -2895,7 +2895,7 @@ components:
     payment.holds.v1.answer:
       name: payment.holds.v1.answer
       title: Payment holds reply
-      summary: The orders that must not be shipped. An order is in at most one of the lists.
+      summary: The orders that must not be shipped. An order is in at most one of refunded and disputed.
       contentType: application/json
       traits:
         - $ref: "#/components/messageTraits/event"
@@ -2911,6 +2911,13 @@ components:
               - 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
             disputed:
               - 019b2f52-41d7-7a03-9c6e-2e8b5d7f1a34
+            unassigned:
+              - orderId: 019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80
+                amount:
+                  amount: "12.50"
+                  currency: EUR
+            otherMode:
+              - 019b2f53-7a10-7c42-8d1b-4f6a0c3e9d57
     user.address-store.v1.question:
       name: user.address-store.v1.question
       title: Address store request
@@ -4314,7 +4321,7 @@ components:
           type: boolean
           description: Whether the units go back into stock.
         refund:
-          description: "What payment-service should refund, as far as the payment has it left. It may be zero."
+          description: "What payment-service should refund, as far as the payment has it left. It may be zero, and less than the units' worth if an operator chose so."
           allOf:
             - $ref: "#/components/schemas/money"
         units:
@@ -4364,6 +4371,10 @@ components:
           type: string
           description: The shop's own cart or order number. Absent if the order has none.
           pattern: "^[ -~]{1,64}$"
+        unassigned:
+          description: What had gone back of the payment without naming units when the return was accepted. Absent if that was not recorded.
+          allOf:
+            - $ref: "#/components/schemas/money"
     order.address-changed.v1:
       title: Address changed
       description: The order has a new delivery address.
@@ -5315,7 +5326,7 @@ components:
             $ref: "#/components/schemas/orderId"
     payment.holds.v1.answer:
       title: Payment holds reply
-      description: The orders that must not be shipped. An order is in at most one of the lists.
+      description: The orders that must not be shipped. An order is in at most one of refunded and disputed.
       type: object
       required:
         - refunded
@@ -5329,6 +5340,30 @@ components:
         disputed:
           type: array
           description: "The orders that have an open dispute, or of whose payment nothing remains after a lost one."
+          items:
+            $ref: "#/components/schemas/orderId"
+        unassigned:
+          type: array
+          description: One entry for each order whose payment has money that went back without naming units.
+          items:
+            title: Unassigned
+            type: object
+            description: "The money of one payment that went back without naming units, such as a refund by amount or a chargeback."
+            required:
+              - orderId
+              - amount
+            properties:
+              orderId:
+                description: "The ID of the order, as a lowercase UUID."
+                allOf:
+                  - $ref: "#/components/schemas/orderId"
+              amount:
+                description: The sum of that money.
+                allOf:
+                  - $ref: "#/components/schemas/money"
+        otherMode:
+          type: array
+          description: "The orders that were paid in the provider's test mode while the shop is live, or the reverse."
           items:
             $ref: "#/components/schemas/orderId"
     user.address-store.v1.question:

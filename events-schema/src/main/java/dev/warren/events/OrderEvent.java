@@ -308,7 +308,10 @@ public sealed interface OrderEvent extends Event {
      * @param total the total of the order, which may be zero
      * @param number the number of the return within its order, from 1
      * @param restock whether the units go back into stock
-     * @param refund what payment-service should refund, as far as the payment has it left; it may be zero
+     * @param refund what payment-service should refund, as far as the payment has it left. It may be zero, and less
+     *     than the units' worth if an operator chose so
+     * @param unassigned what had gone back of the payment without naming units when the return was accepted; null if
+     *     that was not recorded
      */
     record ItemsReturned(
             OrderId orderId,
@@ -319,7 +322,8 @@ public sealed interface OrderEvent extends Event {
             boolean restock,
             Money refund,
             StockUnits units,
-            @Nullable String reference)
+            @Nullable String reference,
+            @Nullable Money unassigned)
             implements OrderEvent {
 
         public ItemsReturned {
@@ -329,6 +333,23 @@ public sealed interface OrderEvent extends Event {
             Checks.notNegative("refund", refund);
             Checks.sameCurrency("refund", refund, total);
             Checks.present("units", units);
+            if (unassigned != null) {
+                Checks.notNegative("unassigned", unassigned);
+                Checks.sameCurrency("unassigned", unassigned, total);
+            }
+        }
+
+        public ItemsReturned(
+                OrderId orderId,
+                UserId userId,
+                Money total,
+                int number,
+                List<ReturnedUnits> items,
+                boolean restock,
+                Money refund,
+                StockUnits units,
+                @Nullable String reference) {
+            this(orderId, userId, total, number, items, restock, refund, units, reference, null);
         }
     }
 
