@@ -53,7 +53,7 @@ export function ordersView({session, parameters}) {
   /** Support may not list users, so it finds a customer only through that customer's orders. */
   async function findCustomers() {
     // A reference identifies no customer: it can be another customer's name or address.
-    const owners = [...new Set(page.items.filter((it) => it.reference !== q).map((it) => it.userId))];
+    const owners = [...new Set(page.items.filter((it) => !it.reference?.toLowerCase().endsWith(q.toLowerCase().replace(/^# ?/, ""))).map((it) => it.userId))];
     const named = session.isOperator ? (await tryGet(`/page/api/customers?${query({q})}`)).data : null;
     return named ?? (owners.length === 1 ? owners : []);
   }
@@ -143,7 +143,7 @@ function daysForm({from, to}, show) {
 function nothing({refusal}, {isSearch, hasDays, stage}) {
   if (refusal) return empty("This search is not possible", refusal, "alert");
   if (hasDays) return empty("No matching orders on these days", "Choose other days, or select All days.", "search");
-  if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date, the end of an order ID or an exact reference.", "search");
+  if (isSearch) return empty("No matching orders", "Try an email address, a name, an amount, a date, or the end of an order ID or of a reference.", "search");
   return stage === "PLACED" ? empty("No orders yet", "New orders appear here.", "box") : empty("No orders at this step", "Choose another step to see its orders.", "box");
 }
 

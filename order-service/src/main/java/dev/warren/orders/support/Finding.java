@@ -29,6 +29,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -45,6 +46,7 @@ public final class Finding {
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final int MOST_IDS = 10_000;
     private static final int INDEXED_DIGITS = 8;
+    private static final int SHORTEST_ENDING = 4;
 
     private final Orders orders;
     private final Requests requests;
@@ -84,15 +86,24 @@ public final class Finding {
         return audit(isOnlyPage ? others.filledWith(referenced, page.limit()) : others, caller);
     }
 
-    /** People write the reference 10042 as #10042. */
+    /** People write the reference CART-1001 as #CART-1001, cart-1001 or 1001. An exact match excludes the others. */
     private List<UUID> referenced(String text, OrderFilter filter, PageRequest page) throws SQLException {
+        String bare = text.strip().replaceFirst("^# ?", "");
         var found = new ArrayList<UUID>();
-        for (String reference : new HashSet<>(List.of(text, text.strip().replaceFirst("^# ?", "")))) {
+        for (String reference : new HashSet<>(List.of(text, bare))) {
             if (reference.matches(ApprovalEvent.REFERENCE)) {
                 found.addAll(newest(filter.withReference(reference), page));
             }
         }
-        return found;
+        if (!found.isEmpty() || bare.length() < SHORTEST_ENDING || !bare.matches(ApprovalEvent.REFERENCE)) {
+            return found;
+        }
+        String reversed =
+                new StringBuilder(bare.toLowerCase(Locale.ROOT)).reverse().toString();
+        // A reference has only printable ASCII characters, which all sort before DEL.
+        var ending = Condition.of(
+                "reference is not null and reverse(lower(reference)) between ? and ?", reversed, reversed + '\177');
+        return newest(among(orders.ids(ending, MOST_IDS), filter), page);
     }
 
     private Page<Order> read(List<UUID> ids, PageRequest page) throws SQLException {

@@ -81,6 +81,20 @@ class ReferencesIT {
     }
 
     @Test
+    void a_search_without_an_exact_match_finds_a_reference_in_any_case_and_by_its_end() throws Exception {
+        String older = place("BASKET-5501");
+        String newer = place("web-5501");
+        place("BASKET-55010");
+
+        try (var users = service.somebodyAnswersSearches(search -> new Search.Hits(List.of()))) {
+            assertThat(ids("q=basket-5501")).containsExactly(older);
+            assertThat(ids("q=5501&limit=1")).containsExactly(newer, older);
+            assertThat(ids("q=501")).isEmpty();
+            assertThat(ids("reference=basket-5501")).isEmpty();
+        }
+    }
+
+    @Test
     void a_reference_follows_the_other_matches_of_a_search_and_never_displaces_them() {
         String body = Bodies.order(Bodies.item("TEA", "1", "77.31", "EUR"));
         String first = service.post("/orders", body).id();
