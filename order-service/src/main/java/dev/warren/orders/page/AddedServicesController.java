@@ -92,10 +92,10 @@ class AddedServicesController {
         known.forget(name);
     }
 
-    /** A service can always read the length of its own queues, which newer brokers hide from order-service. */
-    @Get("/{name}/queues")
-    Mono<JsonNode> queues(String name) {
-        return read(name, "overview").map(it -> it.path("queues"));
+    /** It has the paused handlers, and the length of the queues, which newer brokers hide from order-service. */
+    @Get("/{name}/overview")
+    Mono<JsonNode> overview(String name) {
+        return read(name, "overview");
     }
 
     /** @param retries whether to search the outbox too, which costs more */

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Returns the caller's role. The page cannot read it from the token, because claim and role names are configurable. */
 @Hidden
 @Controller("/page/api/session")
-@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
+@Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.WAREHOUSE})
 class SessionController {
 
     /**
      * @param userId the id of a customer; null for staff
-     * @param role {@code operator}, {@code support} or {@code customer}; everyone is an operator unless secured
+     * @param role {@code operator}, {@code support}, {@code warehouse} or {@code customer}; everyone is an operator
+     *     unless secured
      * @param simulated whether payments are simulated, which the tour and the sample orders require
      * @param hasApprovals whether any approver is listed, which changes the saga map
      * @param links null unless the caller is an operator
@@ -66,6 +67,9 @@ class SessionController {
         if (token.getRoles().contains(Roles.OPERATOR)) {
             return "operator";
         }
-        return token.getRoles().contains(Roles.SUPPORT) ? "support" : "customer";
+        if (token.getRoles().contains(Roles.SUPPORT)) {
+            return "support";
+        }
+        return token.getRoles().contains(Roles.WAREHOUSE) ? "warehouse" : "customer";
     }
 }
