@@ -9,9 +9,10 @@ import dev.warren.edge.security.Roles;
 import dev.warren.events.ExactRate;
 import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.placing.Pricing;
-import dev.warren.orders.prices.Inheritance.AmbiguousRateException;
 import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import dev.warren.orders.prices.Prices;
+import dev.warren.orders.prices.PricesRefusedException;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -34,6 +35,7 @@ import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,8 @@ class PriceController {
      * @param from when the price takes effect (inclusive); if omitted, it has no start
      * @param until when the price expires (exclusive); if omitted, it does not expire
      * @param name the name of the article; if omitted, the stored name is kept
-     * @param taxRate the rate of the tax that the price includes; if omitted, the stored rate is kept
+     * @param taxRate the rate of the tax that the price includes; if omitted, the stored rate is kept. A price needs a
+     *     rate if other prices in its currency have one, and {@code "0"} states an exemption
      */
     @Introspected
     record NewPrice(
@@ -71,10 +74,19 @@ class PriceController {
 
             @Nullable ExactRate taxRate) {}
 
+    /**
+     * @param missing whether to {@code keep} or {@code remove} the stored prices of these SKUs in the currencies and
+     *     periods that the request lacks. It is required if there are such prices
+     */
     @Introspected
     record NewPrices(
             @NotNull(message = OrderRequest.PRESENT) @Size(max = 2000)
-            List<@NotNull(message = OrderRequest.PRESENT) @Valid NewPrice> prices) {}
+            List<@NotNull(message = OrderRequest.PRESENT) @Valid NewPrice> prices,
+
+            @Nullable
+            @Pattern(regexp = "keep|remove", message = "must be keep or remove")
+            @Schema(allowableValues = {"keep", "remove"})
+            String missing) {}
 
     /**
      * Lists prices in the order in which they were set. Customers get the current prices; support and operators also
@@ -91,7 +103,7 @@ class PriceController {
     }
 
     /**
-     * Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change.
+     * Sets the prices of the SKUs in the request. Other SKUs and existing orders do not change.
      *
      * <p>A price without a name or a tax rate inherits it from the SKU's stored prices in the same currency, preferring
      * those of the same period. In a new currency, it inherits only the name. To remove a name or a rate, delete the
@@ -104,14 +116,23 @@ class PriceController {
     @ApiResponse(responseCode = "204", description = "The prices are saved.")
     @ApiResponse(
             responseCode = "409",
-            description = "Validity periods overlap, one does not end after it starts, or a price has no tax rate and"
-                    + " replaces prices with different ones. No price was changed.")
+            description = "`PRICES_MISSING`: a stored price would be removed, so send `missing`. `TAX_RATE_REQUIRED`: a"
+                    + " price has no tax rate, although others in its currency have one. `CONFLICT`: validity periods"
+                    + " overlap, one does not end after it starts, or a price has no tax rate and replaces prices with"
+                    + " different ones. No price was changed.")
     HttpResponse<?> setPrices(@Body @Valid NewPrices body) throws SQLException {
         var all = body.prices().stream().map(PriceController::price).toList();
         Price.contradiction(all).ifPresent(it -> {
             throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, it);
         });
-        return replace(all.stream().map(Price::sku).toList(), all);
+        String missing = body.missing();
+        try {
+            prices.set(all, missing == null ? Missing.REFUSE : Missing.valueOf(missing.toUpperCase(Locale.ROOT)));
+        } catch (PricesRefusedException e) {
+            throw conflict(e);
+        }
+        pricing.listChanged();
+        return HttpResponse.noContent();
     }
 
     /** Removes all prices of a SKU from the price list. */
@@ -120,7 +141,9 @@ class PriceController {
     HttpResponse<?> removePrices(
             @QueryValue @Pattern(regexp = OrderRequest.SKU, message = OrderRequest.SKU_RULE) String sku)
             throws SQLException {
-        return replace(List.of(sku), List.of());
+        prices.remove(sku);
+        pricing.listChanged();
+        return HttpResponse.noContent();
     }
 
     private static Price price(NewPrice it) {
@@ -143,13 +166,22 @@ class PriceController {
         }
     }
 
-    private HttpResponse<?> replace(List<String> skus, List<Price> all) throws SQLException {
-        try {
-            prices.replace(skus, all);
-        } catch (AmbiguousRateException e) {
-            throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, e.getMessage() + ". Send its taxRate");
-        }
-        pricing.listChanged();
-        return HttpResponse.noContent();
+    private static ProblemException conflict(PricesRefusedException refused) {
+        String problem = refused.getMessage() + ". ";
+        return switch (refused.reason()) {
+            case REMOVES_PRICES ->
+                new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "PRICES_MISSING",
+                        problem + "Add \"missing\": \"keep\" to keep them, or \"missing\": \"remove\" to remove them");
+            case LACKS_RATE ->
+                new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "TAX_RATE_REQUIRED",
+                        problem + "Give each a taxRate, or in an imported file a tax_rate. The rate 0 states an"
+                                + " exemption");
+            case AMBIGUOUS_RATE ->
+                new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, problem + "Send its taxRate");
+        };
     }
 }

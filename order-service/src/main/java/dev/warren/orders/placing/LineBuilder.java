@@ -2,6 +2,7 @@ package dev.warren.orders.placing;
 
 import static dev.warren.edge.problem.ProblemException.invalid;
 
+import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.ExactRate;
 import dev.warren.events.InvalidFieldException;
@@ -11,6 +12,7 @@ import dev.warren.events.OrderLines;
 import dev.warren.orders.placing.OrderRequest.Charge;
 import dev.warren.orders.placing.OrderRequest.Discount;
 import dev.warren.orders.placing.OrderRequest.Item;
+import io.micronaut.http.HttpStatus;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +52,32 @@ final class LineBuilder {
         }
         builder.checkTaxes();
         return List.copyOf(builder.lines);
+    }
+
+    /**
+     * Refuses a shipping or fee charge without a rate if another line includes tax, because its tax would be missing
+     * from the receipt and the export. This is no part of {@link #build}, which must also rebuild the lines of a stored
+     * order to recognize a repeated request.
+     *
+     * @throws ProblemException 400 for the first such charge
+     */
+    static void requireRatesOfCharges(List<OrderLine> lines) {
+        if (lines.stream().noneMatch(it -> it.kind() != Kind.TAX && rate(it).signum() > 0)) {
+            return;
+        }
+        List<OrderLine> charges =
+                lines.stream().filter(it -> it.kind() != Kind.GOODS).toList();
+        for (int i = 0; i < charges.size(); i++) {
+            if (charges.get(i).kind() != Kind.TAX && charges.get(i).taxRate() == null) {
+                String field = "charges[%s].taxRate".formatted(i);
+                throw new ProblemException(
+                                HttpStatus.BAD_REQUEST,
+                                Codes.MISSING_FIELD,
+                                field + " must be present, because other lines of the order include tax. Send the rate"
+                                        + " that the charge includes, or \"0\" if it is exempt")
+                        .at(field, null);
+            }
+        }
     }
 
     private void add(Item item) {

@@ -141,7 +141,8 @@ public record OrderRequest(
      *
      * @param kind {@code TAX} is a tax that is added to the prices, such as a sales tax
      * @param amount what the line adds to the total, which may be zero
-     * @param taxRate the rate that the amount includes, or that a tax adds; unknown if omitted
+     * @param taxRate the rate that the amount includes, or that a tax adds; unknown if omitted. Shipping and fees
+     *     need it if another line includes tax, and {@code "0"} states an exemption
      * @param covers only for a tax: the numbers of the lines on which it is levied, from 1; all items if omitted. The
      *     tax is spread over these lines by their amounts. They must not include tax, and the rates that are added to
      *     one line must sum to less than 1

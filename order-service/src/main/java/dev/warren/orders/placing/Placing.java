@@ -113,6 +113,7 @@ public final class Placing {
         }
         List<Item> items = pricing.usesList(isCustomer) ? pricing.listed(request.items()) : request.items();
         Purchase purchase = request.toPurchase(new OrderId(ids.generate()), key, items);
+        LineBuilder.requireRatesOfCharges(purchase.lines());
         pricing.requirePayable(purchase.total());
         if (request.deliveryAddress() != null) {
             // This comes after all other checks, so that a refused order leaves no personal data.

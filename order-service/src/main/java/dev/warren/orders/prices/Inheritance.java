@@ -1,6 +1,7 @@
 package dev.warren.orders.prices;
 
 import dev.warren.events.ExactRate;
+import dev.warren.orders.prices.PricesRefusedException.Reason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -9,25 +10,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a new price that has no name or tax rate those of the prices that it replaces. */
-public final class Inheritance {
-
-    /** The replaced prices have different tax rates, so the new price must state its own. */
-    public static final class AmbiguousRateException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private AmbiguousRateException(Price price, List<String> rates) {
-            super("%s has no tax rate, and the stored prices of its SKU have different ones: %s"
-                    .formatted(price, String.join(", ", rates)));
-        }
-    }
+final class Inheritance {
 
     private Inheritance() {}
 
     /**
      * @param stored all stored prices of the same SKU
-     * @throws AmbiguousRateException if the price has no rate, and its closest predecessors do not agree on one
+     * @throws PricesRefusedException if the price has no rate, and its closest predecessors do not agree on one
      */
-    public static Price complete(Price price, List<Price> stored, Instant now) {
+    static Price complete(Price price, List<Price> stored, Instant now) {
         List<Price> sameCurrency = stored.stream()
                 .filter(it -> it.price().isSameCurrency(price.price()))
                 .toList();
@@ -64,7 +55,10 @@ public final class Inheritance {
                 .sorted()
                 .toList();
         if (rates.size() > 1) {
-            throw new AmbiguousRateException(price, rates);
+            throw new PricesRefusedException(
+                    Reason.AMBIGUOUS_RATE,
+                    "%s has no tax rate, and the stored prices of its SKU have different ones: %s"
+                            .formatted(price, String.join(", ", rates)));
         }
         return prices.isEmpty() ? null : prices.getFirst().taxRate();
     }

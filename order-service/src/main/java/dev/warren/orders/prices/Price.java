@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +89,31 @@ public record Price(
         return begins().isBefore(end) && other.begins().isBefore(end) && earliest.isBefore(end);
     }
 
+    /** Returns whether this price has a tax rate, which may be zero, and applies now or later. */
+    public boolean isTaxed(Instant now) {
+        return taxRate != null && !hasEnded(now);
+    }
+
+    public CurrencyUnit currency() {
+        return price.getCurrencyUnit();
+    }
+
+    boolean hasEnded(Instant now) {
+        return !ends().isAfter(now);
+    }
+
+    /** Returns this price for the part of its period that lies between two instants, if there is one. */
+    Optional<Price> between(Instant start, Instant end) {
+        var part = new Price(
+                sku, price, start.isAfter(begins()) ? start : from, end.isBefore(ends()) ? end : until, name, taxRate);
+        return Optional.of(part).filter(it -> it.begins().isBefore(it.ends()));
+    }
+
     Instant begins() {
         return from == null ? EARLIEST : from;
     }
 
-    private Instant ends() {
+    Instant ends() {
         return until == null ? END : until;
     }
 

@@ -7,16 +7,18 @@ import dev.warren.events.ExactRate;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Table;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import jakarta.inject.Singleton;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
@@ -49,6 +51,11 @@ public final class Prices {
             Table.fixed("tax_rate", "text", it -> Objects.toString(it.price().taxRate(), null)));
 
     private static final String IN_EFFECT = "tstzrange(valid_from, valid_until) @> ?::timestamptz";
+    private static final String IS_TAXED =
+            "currency = ? and tax_rate is not null and coalesce(valid_until, 'infinity') > ?::timestamptz";
+
+    /** Writers take turns, because each decides by the prices that it has read. Readers do not wait. */
+    private static final String LOCK = "lock table prices in share row exclusive mode";
 
     private record Stored(UUID id, Price price) {}
 
@@ -105,26 +112,56 @@ public final class Prices {
     }
 
     /**
-     * Replaces all prices of these articles in one transaction. A price without a name or tax rate inherits it.
+     * Gives articles their new prices in one transaction, as {@link PriceChanges} decides.
      *
-     * @throws Inheritance.AmbiguousRateException if a price cannot inherit its rate; nothing is changed
+     * @throws PricesRefusedException if a price or a tax would be lost unasked; nothing is changed
      */
-    public void replace(List<String> skus, List<Price> prices) throws SQLException {
+    public void set(List<Price> prices, Missing missing) throws SQLException {
         Sql.transact(database, transaction -> {
-            Sql.update(transaction, "lock table prices in share row exclusive mode");
-            var articles = Sql.array("text", skus, it -> it);
-            Map<String, List<Price>> stored = TABLE.select(transaction, "sku = any(?)", articles).stream()
-                    .map(Stored::price)
-                    .collect(Collectors.groupingBy(Price::sku));
+            Sql.update(transaction, LOCK);
             Instant now = clock.instant();
-            Sql.update(transaction, "delete from prices where sku = any(?)", articles);
+            List<Price> stored =
+                    TABLE.select(transaction, "sku = any(?)", Sql.array("text", prices, Price::sku)).stream()
+                            .map(Stored::price)
+                            .toList();
+            var changes = PriceChanges.of(stored, taxed(transaction, prices, now), prices, missing, now);
+            Sql.update(
+                    transaction,
+                    "delete from prices where sku = any(?)",
+                    Sql.array("text", changes, PriceChanges.Change::sku));
             TABLE.save(
                     transaction,
-                    prices.stream()
-                            .map(it -> Inheritance.complete(it, stored.getOrDefault(it.sku(), List.of()), now))
+                    changes.stream()
+                            .flatMap(it -> it.after().stream())
                             .map(it -> new Change<>(null, new Stored(ids.generate(), it)))
                             .toList());
             return true;
         });
+    }
+
+    /** Removes all prices of an article. */
+    public void remove(String sku) throws SQLException {
+        Sql.transact(database, transaction -> {
+            Sql.update(transaction, LOCK);
+            return Sql.update(transaction, "delete from prices where sku = ?", sku);
+        });
+    }
+
+    /** Returns those currencies of the new prices without a rate in which a stored price is taxed. */
+    private static Set<CurrencyUnit> taxed(Connection transaction, List<Price> prices, Instant now)
+            throws SQLException {
+        List<CurrencyUnit> currencies = prices.stream()
+                .filter(it -> it.taxRate() == null)
+                .map(Price::currency)
+                .distinct()
+                .toList();
+        var taxed = new HashSet<CurrencyUnit>();
+        for (CurrencyUnit currency : currencies) {
+            if (!TABLE.select(transaction, IS_TAXED + " limit 1", currency.getCode(), now)
+                    .isEmpty()) {
+                taxed.add(currency);
+            }
+        }
+        return taxed;
     }
 }

@@ -133,6 +133,62 @@ class ReceiptsIT {
     }
 
     @Test
+    void a_posted_price_removes_no_other_unless_the_request_says_so() {
+        list("\"taxRate\":\"0.07\"");
+        String dollars = """
+                {"prices": [{"sku": "TEA", "price": {"amount": "14.00", "currency": "USD"}}]}""";
+
+        assertThat(service.post("/prices", dollars).problem(409, "PRICES_MISSING").toString())
+                .contains("TEA at EUR 12.50", "keep", "remove");
+        prices("\"from\":\"2999-01-01T00:00:00Z\"").problem(409, "PRICES_MISSING");
+        service.post("/prices", Bodies.with(dollars, "\"missing\":\"refuse\"")).problem(400, "INVALID_VALUE");
+        assertThat(listed("amount")).containsExactly("12.50");
+
+        service.post("/prices", Bodies.with(dollars, "\"missing\":\"keep\""));
+        assertThat(listed("amount")).containsExactlyInAnyOrder("12.50", "14.00");
+        assertThat(listed("taxRate")).containsExactly("0.07");
+
+        service.post("/prices", Bodies.with(dollars, "\"missing\":\"remove\""));
+        assertThat(listed("amount")).containsExactly("14.00");
+    }
+
+    @Test
+    void a_new_price_needs_a_rate_beside_taxed_ones_but_a_stored_one_is_still_sold() {
+        String mug = "{\"prices\":[{\"sku\":\"MUG\",\"price\":%s}]}".formatted(eur("9.90"));
+        try {
+            service.post("/prices", mug);
+            list("\"taxRate\":\"0.07\"");
+
+            service.post("/orders", Bodies.order("{\"sku\":\"TEA\",\"quantity\":1},{\"sku\":\"MUG\",\"quantity\":1}"))
+                    .json(202);
+            assertThat(service.post("/prices", mug).status()).isEqualTo(204);
+            service.post("/prices", mug.replace("9.90", "8.90")).problem(409, "TAX_RATE_REQUIRED");
+            service.post("/prices", mug.replace("MUG", "CUP")).problem(409, "TAX_RATE_REQUIRED");
+            assertThat(listed("amount")).containsExactly("9.90", "12.50");
+
+            service.post("/prices", inItem(mug, "\"taxRate\":\"0\""));
+            assertThat(listed("taxRate")).containsExactly("0.07", "0");
+        } finally {
+            service.delete("/prices?sku=MUG");
+        }
+    }
+
+    @Test
+    void shipping_without_a_rate_is_refused_beside_taxed_goods_unless_the_order_was_placed_before() {
+        String taxed = inItem(PRICED, "\"taxRate\":\"0.07\"");
+        String shipping = "\"charges\":[{\"kind\":\"SHIPPING\",\"amount\":%s%%s}]".formatted(eur("4.90"));
+        String withoutRate = Bodies.with(taxed, shipping.formatted(""));
+
+        assertThat(place(withoutRate, "shipped").problem(400, "MISSING_FIELD").get("field").asText())
+                .isEqualTo("charges[0].taxRate");
+        String id = place(Bodies.with(taxed, shipping.formatted(",\"taxRate\":\"0.19\"")), "shipped").id();
+
+        // An earlier release has stored such orders without the rate.
+        service.run("update orders set details = details::jsonb #- '{exactLines,1,taxRate}' where id = '%s'".formatted(id));
+        assertThat(place(withoutRate, "shipped").id()).isEqualTo(id);
+    }
+
+    @Test
     void a_repeated_order_keeps_its_name_and_rate_when_the_list_changes_or_is_removed() {
         list("\"name\":\"Green tea\",\"taxRate\":\"0.07\"");
         JsonNode first = place(PRICED, "renamed").json(202);
@@ -225,6 +281,10 @@ class ReceiptsIT {
 
     private Answer place(String order, String key) {
         return service.post("/orders", order, "Idempotency-Key", key);
+    }
+
+    private List<String> listed(String field) {
+        return service.get("/prices").json(200).findValuesAsText(field);
     }
 
     private void list(String... fields) {

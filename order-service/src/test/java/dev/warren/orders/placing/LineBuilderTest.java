@@ -101,6 +101,27 @@ class LineBuilderTest {
         assertRefused(List.of(), List.of(off("1.00", null)), "discounts", "too large");
     }
 
+    @Test
+    void shipping_and_fees_need_a_rate_only_beside_a_line_that_includes_tax() {
+        var exempt = new Charge("FEE", usd("1.00"), null, ExactRate.ZERO, null);
+        var taxed = new Charge("FEE", usd("1.00"), null, ExactRate.parse("0.19"), null);
+
+        items = List.of(item(1, "10.00", "0"), item(1, "20.00", null));
+        assertThat(lackingRate(SHIPPING, tax("0.08", null))).isNull();
+        assertThat(lackingRate(SHIPPING, taxed)).isEqualTo("charges[0].taxRate");
+
+        items = List.of(item(1, "10.00", null), item(1, "20.00", "0.07"));
+        assertThat(lackingRate(exempt, taxed, tax(null, List.of(1)))).isNull();
+        assertThat(lackingRate(exempt, SHIPPING)).isEqualTo("charges[1].taxRate");
+    }
+
+    /** Returns the field for which the order is refused, or null. */
+    private String lackingRate(Charge... charges) {
+        var lines = LineBuilder.build(items, List.of(charges), List.of());
+        var refusal = catchThrowableOfType(ProblemException.class, () -> LineBuilder.requireRatesOfCharges(lines));
+        return refusal == null ? null : refusal.problem().field();
+    }
+
     private void assertRefused(List<Charge> charges, List<Discount> discounts, String field, String detail) {
         Problem problem = catchThrowableOfType(
                         ProblemException.class, () -> LineBuilder.build(items, charges, discounts))

@@ -5,6 +5,7 @@ import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.check.collect.Settled;
 import dev.warren.system.check.collect.Shares;
+import dev.warren.system.check.collect.UntaxedPrices;
 import dev.warren.system.check.collect.Waits;
 import dev.warren.system.launcher.Home;
 import java.io.PrintWriter;
@@ -70,6 +71,7 @@ public final class CheckCommand extends WritingCommand {
         if (waits.orders() > 0) {
             out.println("Orders that wait for a customer, a bank or an approver: " + waits.orders());
         }
+        UntaxedPrices.report(system).forEach(out::println);
         outcome.unchecked().forEach(what -> out.println("Not checked: " + what));
         system.foreignQueues()
                 .forEach(queue ->

@@ -1,9 +1,9 @@
 package dev.warren.system.commands;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import dev.warren.system.prices.NamedColumns;
 import dev.warren.system.prices.PriceFile;
-import dev.warren.system.prices.PriceImport.Missing;
 import dev.warren.system.prices.ShopPrices;
 import dev.warren.system.text.TerminalWriter;
 import java.io.IOException;
@@ -59,7 +59,8 @@ public final class PricesCommand extends CommandGroup {
             @Option(
                             names = "--ignore-column",
                             paramLabel = "HEADING",
-                            description = "Ignore this column, even if it looks like dates or prices. Repeatable.")
+                            description =
+                                    "Ignore this column, even if it looks like dates, prices or tax rates. Repeatable.")
                     @Nullable
                     List<String> ignored,
             @Option(
@@ -104,14 +105,14 @@ public final class PricesCommand extends CommandGroup {
                             defaultValue = "UTF-8",
                             description = "Encoding of a CSV file without a byte order mark, such as windows-1252"
                                     + " (default: ${DEFAULT-VALUE}).")
-                    Charset encoding)
+                    String encoding)
             throws IOException {
         if (keepMissing && removeMissing) {
             throw new LocalException("BAD_OPTION", "choose either --keep-missing or --remove-missing");
         }
         var named = new NamedColumns(skuColumn, amountColumn, nameColumn, taxColumn);
         var contents = new PriceFile(
-                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, encoding, err()::println)
+                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, charset(encoding), err()::println)
                 .read(file);
         if (dry) {
             PriceFile.write(contents.prices(), zone, forCsv(spec.commandLine().getOut()));
@@ -128,6 +129,20 @@ public final class PricesCommand extends CommandGroup {
         // Without the mark spreadsheets guess another encoding.
         PriceFile.write(all, zone, forCsv(new PrintWriter(System.out, false, StandardCharsets.UTF_8).append('\uFEFF')));
         return 0;
+    }
+
+    private static Charset charset(String name) {
+        try {
+            return Charset.forName(name);
+        } catch (IllegalArgumentException e) {
+            throw new LocalException(
+                    "BAD_OPTION",
+                    ("--encoding must be the name of an encoding but was \"%s\". What Windows calls ANSI depends on its"
+                                    + " language: windows-1252 in Western Europe and America, windows-1250 in Central"
+                                    + " Europe, and windows-1251 for Cyrillic.")
+                            .formatted(name),
+                    e);
+        }
     }
 
     /** CSV has no escapes, so a file must get every character as it is. */

@@ -7,12 +7,13 @@ final class PricesHelp {
             Columns can be in any order, under a header in the first 20 lines. Headings
             such as Item No., Unit price, Valid from, Valid through, Expires, Product
             name and VAT rate are recognized, as are common German and French ones. Sale
-            price and Net price are not. Of several columns of names or of rates, none
-            is read without --name-column or --tax-column.
+            price and Net price are not. Of several columns of names, none is read
+            without --name-column.
 
-            Other columns are ignored and listed, but one that looks like dates, prices
-            or currencies stops the import. With --amount-column, other prices do not.
-            Name a column without a heading by its position, as in --ignore-column '#6'.
+            Other columns are ignored and listed, but one that looks like dates, prices,
+            currencies or tax rates stops the import. With --amount-column, other prices
+            do not, and with --tax-column, other rates do not. Name a column without a
+            heading by its position, as in --ignore-column '#6'.
 
             An amount is the price of one unit, including tax. It can have a decimal
             point or comma, and thousands separators. For an amount such as 1,250, the
@@ -23,9 +24,10 @@ final class PricesHelp {
             as Price (EUR). The sign £ means GBP unless --currency names another
             pound. If the sheet mentions a second currency, each row must state its own.
 
-            A tax rate is a percentage with up to four decimals, such as 8.875%%. Below a
-            heading with a percent sign, a rate of zero or at least 1 needs none. A
-            fraction such as 0.19 is never read as a rate.
+            A tax rate is a percentage with up to four decimals, such as 19, 19,0 or
+            8.875%%. A fraction such as 0.19 is refused. Numbers without a percent sign
+            need --tax-column if they can be amounts or codes: under a heading that is
+            only Tax or VAT, or if all of them are 1, 2 or 3.
 
             The columns from and until are the first and the last day of a price, such
             as 2027-04-03, 3 Apr 2027 or 03.04.2027, in the years 1900 to 9999. Month

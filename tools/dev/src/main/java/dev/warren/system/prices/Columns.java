@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,11 +31,11 @@ final class Columns {
     private final List<String> confirmed;
     private final NamedColumns named;
     private final Map<Field, Integer> indexes = new EnumMap<>(Field.class);
-    /** The columns that have the heading of a field, but are not read unless the user names them. */
-    private final Map<Field, Integer> unclear = new EnumMap<>(Field.class);
-
     private final Map<Integer, Heading> headings = new HashMap<>();
     private final String currencyOfHeading;
+
+    /** A column that has a heading of names, but is not read unless the user names it. */
+    private @Nullable Integer unclearNames;
 
     /**
      * @param confirmed the headings of the columns that the user wants to ignore
@@ -61,13 +60,15 @@ final class Columns {
                     "the heading \"%s\" may scale the amounts. Give the full price of one article, under a heading without a number."
                             .formatted(amounts));
         }
-        withdrawUnless(Field.NAME, this::holdsNames);
-        withdrawUnless(Field.TAX_RATE, this::holdsPercentages);
+        withdrawUnclearNames();
     }
 
     private void assign(Field field) throws IOException {
         List<Integer> all = IntStream.range(0, table.headings().size())
                 .filter(it -> named.names(table.headings().get(it), field) && !isConfirmed(it))
+                .filter(it -> field != Field.TAX_RATE
+                        || named.taxRate() != null
+                        || taxColumn(it).isClear())
                 .boxed()
                 .toList();
         List<Integer> standard =
@@ -79,7 +80,8 @@ final class Columns {
                     .formatted(chosen, field, table.headings()));
         }
         if (field.isInherited() && chosen == null && all.size() > 1) {
-            unclear.put(field, best.getFirst());
+            // Rates that are not read stop the import in the review.
+            unclearNames = field == Field.NAME ? best.getFirst() : unclearNames;
             return;
         }
         if (best.size() > 1) {
@@ -91,11 +93,11 @@ final class Columns {
     }
 
     /** A column that only has the right heading is treated like any other column, and the stored values are kept. */
-    private void withdrawUnless(Field field, IntPredicate isClear) {
-        Integer column = indexes.get(field);
-        if (column != null && named.headingOf(field) == null && !areThoseOfExport() && !isClear.test(column)) {
-            unclear.put(field, column);
-            indexes.remove(field);
+    private void withdrawUnclearNames() {
+        Integer column = indexes.get(Field.NAME);
+        if (column != null && named.name() == null && !areThoseOfExport() && !holdsNames(column)) {
+            unclearNames = column;
+            indexes.remove(Field.NAME);
         }
     }
 
@@ -105,10 +107,8 @@ final class Columns {
                 .isEmpty();
     }
 
-    /** Bare numbers can be fractions or the codes of tax classes. */
-    private boolean holdsPercentages(int column) {
-        return name(column).contains("%")
-                || table.rows().stream().anyMatch(it -> it.cell(column).text().endsWith("%"));
+    private TaxColumn taxColumn(int column) {
+        return new TaxColumn(name(column), column, rowsWithValues());
     }
 
     private int require(Field field) throws IOException {
@@ -168,14 +168,8 @@ final class Columns {
         return table.headings().equals(PriceFile.HEADINGS) || table.headings().equals(PriceFile.ALL_HEADINGS);
     }
 
-    /** Returns an empty text if the table lacks the column. */
-    String headingOf(Field field) {
-        Integer column = indexes.get(field);
-        return column == null ? "" : name(column);
-    }
-
     String amountHeading() {
-        return headingOf(Field.AMOUNT);
+        return name(indexes.getOrDefault(Field.AMOUNT, 0));
     }
 
     boolean repeatsHeader(Row row) {
@@ -241,8 +235,10 @@ final class Columns {
                 notes.accept("Reading column \"%s\" as %s.".formatted(name(index), field));
             }
         });
-        unclear.forEach((field, index) -> notes.accept("Not reading column \"%s\" as %s. To read it, %s."
-                .formatted(name(index), field, remedy(field, index))));
+        if (unclearNames != null) {
+            notes.accept("Not reading column \"%s\" as name. To read it, add --name-column %s."
+                    .formatted(name(unclearNames), quoted(unclearNames)));
+        }
         var ignored = new TreeSet<Integer>();
         IntStream.range(0, table.headings().size())
                 .filter(it -> !table.headings().get(it).isEmpty())
@@ -256,35 +252,49 @@ final class Columns {
         boolean lacksCurrency = !indexes.containsKey(Field.CURRENCY)
                 && CurrencySigns.identify(currencyOfHeading).isEmpty();
         boolean isVague = heading(indexes.getOrDefault(Field.AMOUNT, 0)).isVagueAmount();
+        Integer rates = indexes.get(Field.TAX_RATE);
+        boolean hasRates = rates != null && !new TaxColumn(name(rates), rates, rows).isEmpty();
         var errors = new ArrayList<String>();
         for (int column : ignored) {
             if (!isConfirmed(column)) {
-                Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT), isVague)
-                        .filter(it -> isChecked(column) || it.kind() == Resemblance.Kind.DATES)
+                new TaxColumn(name(column), column, rows)
+                        .firstRate(hasRates)
+                        .filter(it -> named.taxRate() == null)
+                        .map(it -> new Resemblance(Resemblance.Kind.RATES, it))
+                        .or(() -> Resemblance.of(name(column), column, rows, row -> cell(row, Field.AMOUNT), isVague)
+                                .filter(it -> isChecked(column) || it.kind() == Resemblance.Kind.DATES))
                         .or(() -> Resemblance.toCurrencies(column, rows).filter(it -> lacksCurrency))
-                        .map(it ->
-                                ("the column \"%1$s\" would be ignored, but it looks like %2$s (line %3$s: \"%4$s\")."
-                                                + " To import it, rename it to %5$s. To ignore it, add --ignore-column '%6$s'.")
-                                        .formatted(
-                                                name(column),
-                                                it.kind().plural,
-                                                it.row().number(),
-                                                it.row().cell(column).text(),
-                                                it.kind().heading,
-                                                name(column).replace("'", "'\\''")))
-                        .ifPresent(errors::add);
+                        .ifPresent(it -> errors.add(refusal(column, it)));
             }
         }
         return errors;
     }
 
-    private String remedy(Field field, int column) {
-        return field == Field.TAX_RATE && !holdsPercentages(column)
-                ? "write the rates as percentages, such as 19%, or add % to the heading"
-                : "add --%s-column '%s'"
-                        .formatted(
-                                field == Field.NAME ? "name" : "tax",
-                                name(column).replace("'", "'\\''"));
+    private String refusal(int column, Resemblance found) {
+        String remedy = switch (found.kind()) {
+            case DATES -> "To import it, rename it to from or until";
+            case PRICES -> "To import it, rename it to amount, in place of the other column";
+            case CURRENCIES -> "To import it, rename it to currency";
+            case RATES ->
+                table.headings().size() > column && !table.headings().get(column).isEmpty()
+                        ? "If it holds the rates in percent, and not amounts or codes, add --tax-column "
+                                + quoted(column)
+                        : "To import it, give it the heading tax_rate";
+        };
+        return ("the column \"%s\" would be ignored, but it looks like %s (line %s: \"%s\"). %s. To ignore it, add"
+                        + " --ignore-column %s.")
+                .formatted(
+                        name(column),
+                        found.kind().plural,
+                        found.row().number(),
+                        found.row().cell(column).text(),
+                        remedy,
+                        quoted(column));
+    }
+
+    /** Returns the name of a column as one word of a shell's command. */
+    private String quoted(int column) {
+        return "'" + name(column).replace("'", "'\\''") + "'";
     }
 
     /** A row with several cells may be a price in the wrong columns. */

@@ -4,6 +4,7 @@ import dev.warren.local.internal.files.TextFile;
 import dev.warren.system.prices.Table.Cell;
 import dev.warren.system.prices.Table.Row;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,20 +70,25 @@ final class CsvFile {
         int above = lines.size();
         int start = lines.stream().mapToInt(it -> it.length() + 1).sum();
         var capacity = new Capacity();
+        long nextLine = above + 1L;
         try (var records =
                 CSVParser.parse(text.substring(start), format(separator).get())) {
             List<String> headings = records.iterator().next().stream()
                     .map(it -> Cell.text(it).plain())
                     .toList();
-            List<Integer> amounts = IntStream.range(0, separator.equals(",") ? headings.size() - 1 : 0)
-                    .filter(it -> named.names(headings.get(it), Heading.Field.AMOUNT))
-                    .boxed()
-                    .toList();
+            nextLine = above + records.getCurrentLineNumber() + 1;
+            List<Integer> amounts = splittable(headings, separator, named, Heading.Field.AMOUNT);
+            List<Integer> rates = splittable(headings, separator, named, Heading.Field.TAX_RATE);
             var rows = new ArrayList<Row>();
             for (CSVRecord record : records) {
+                nextLine = above + records.getCurrentLineNumber() + 1;
                 Row row = row(above + record.getRecordNumber(), record);
+                boolean hasSurplus = record.size() > headings.size();
                 for (int column : amounts) {
-                    requireUnsplitAmount(row, column, headings.get(column + 1), record.size() > headings.size(), named);
+                    requireUnsplitNumber(row, column, headings.get(column + 1), hasSurplus, named);
+                }
+                for (int column : hasSurplus ? rates : List.<Integer>of()) {
+                    requireUnsplitNumber(row, column, headings.get(column + 1), true, named);
                 }
                 if (row.width() > headings.size()) {
                     throw new IOException(
@@ -100,11 +106,26 @@ final class CsvFile {
                 }
             }
             return new Table(headings, rows, titleRows, "", Set.of());
+        } catch (UncheckedIOException e) {
+            // The text is in memory, so only its quotes can fail. The parser's own message may name a later line.
+            throw new IOException(
+                    ("line %s has a cell that begins with a quotation mark but does not end with one. Close or delete"
+                                    + " the mark. Within quotes, write a quotation mark twice.")
+                            .formatted(nextLine));
         }
     }
 
+    /** Returns the columns of a field whose decimal comma would move its last digits into the next column. */
+    private static List<Integer> splittable(
+            List<String> headings, String separator, NamedColumns named, Heading.Field field) {
+        return IntStream.range(0, separator.equals(",") ? headings.size() - 1 : 0)
+                .filter(it -> named.names(headings.get(it), field))
+                .boxed()
+                .toList();
+    }
+
     private static CSVFormat.Builder format(String separator) {
-        return CSVFormat.EXCEL.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true);
+        return CSVFormat.RFC4180.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true);
     }
 
     /** Reads a line that may be a title, so its quotes need not match. */
@@ -134,13 +155,16 @@ final class CsvFile {
      *
      * @param next the heading of the next column
      */
-    private static void requireUnsplitAmount(Row row, int column, String next, boolean hasSurplus, NamedColumns named)
+    private static void requireUnsplitNumber(Row row, int column, String next, boolean hasSurplus, NamedColumns named)
             throws IOException {
         String amount = row.cell(column).text();
         String rest = row.cell(column + 1).text();
         if (amount.matches("\\D*\\d+")
                 && rest.matches(hasSurplus ? "\\d{1,3}(\\.\\d+)?\\D*" : "(\\d{1,2}|\\d{3}(\\.\\d+)?) ?\\p{Sc}?")
-                && (hasSurplus || !(named.names(next, Heading.Field.SKU) || Resemblance.namesNumbers(next)))) {
+                && (hasSurplus
+                        || !(named.names(next, Heading.Field.SKU)
+                                || named.names(next, Heading.Field.TAX_RATE)
+                                || Resemblance.namesNumbers(next)))) {
             throw new IOException(
                     ("line %s: \"%s,%s\" may be one amount. Put amounts that contain a comma in quotes. If these are two values, delete the column \"%s\", or save the file as .xlsx.")
                             .formatted(row.number(), amount, rest, next));

@@ -57,8 +57,11 @@ record Heading(String letters, String currency) {
                         + "|expires|expiry|expiration)(date|time)?(at|on)?|lastday|(gue?ltig)?bis|ende|enddatum"
                         + "|(datede|fecha(de)?)?fin|valable(jusqu)?au|(valido)?hasta|valido(fino)?al|(geldig)?tot"),
         NAME("name", "(product|item|article|artikel|produkt)name|(artikel|produkt)?bezeichnung"),
-        /** "Tax" and "VAT" alone can also be amounts or tax classes. */
-        TAX_RATE("taxrate", "(vatrate|(mwst|ust|(mehrwert|umsatz)?steuer)satz|taxrate)(in)?");
+        /** "Tax" and "VAT" alone can also be amounts or tax classes, so {@link TaxColumn} examines the cells too. */
+        TAX_RATE(
+                "taxrate",
+                "(taux(de)?|aliquota|tipo(de)?)?" + TaxColumn.TAX
+                        + "(rate|satz|tarief)?(in)?(percent(age)?|pct|prozent)?");
 
         private final Pattern standard;
         private final Pattern synonyms;

@@ -1,5 +1,8 @@
 package dev.warren.system.prices;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
 import dev.warren.orders.prices.Price;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads prices from a CSV or .xlsx file, and writes them as CSV. A file with an ambiguous value is refused.
  *
  * @param zone the time zone of the file's days; the day {@code until} is the last on which a price applies
- * @param ignoredColumns the headings of columns to ignore, even if they look like dates or prices
+ * @param ignoredColumns the headings of columns to ignore, even if they look like dates, prices or tax rates
  * @param namedColumns the headings that the user has named
  * @param sheet the name of the sheet to read, or null for the only one with prices
  * @param currency the code of the currency for amounts that have none or an ambiguous sign, or null
@@ -52,11 +55,21 @@ public record PriceFile(
         try {
             return new PriceRows(table(file), this, chosenCurrency()).read();
         } catch (IOException | UncheckedIOException e) {
+            String errors = Failures.describe(e);
             throw new LocalException(
                     "PRICES_UNREADABLE",
-                    "nothing was imported from %s:%n  %s".formatted(file, Failures.describe(e)),
+                    "nothing was imported from %s:%n  %s%s".formatted(file, errors, encodingAdvice(errors)),
                     e);
         }
+    }
+
+    /** An encoding such as ISO-8859-1 accepts any bytes, so a wrong one shows only in the values that errors quote. */
+    private String encodingAdvice(String errors) {
+        return encoding.equals(UTF_8) || US_ASCII.newEncoder().canEncode(errors)
+                ? ""
+                : ("%n  If a character above is wrong, %s is not the file's encoding. Name another with --encoding,"
+                                + " such as windows-1252 for Excel in Western languages.")
+                        .formatted(encoding);
     }
 
     private @Nullable CurrencyUnit chosenCurrency() throws IOException {

@@ -7,15 +7,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.warren.events.ContractModule;
 import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Prices in the JSON of the shop's API. A request replaces all prices of an article, so they must fit into one. */
+/** Prices in the JSON of the shop's API. An article's prices change together, so they must fit into one request. */
 final class PriceRequests {
     /** A request can have 64 KiB. */
-    static final int MAX_BYTES = 64 * 1024 - "{\"prices\":}".length();
+    static final int MAX_BYTES = 64 * 1024 - "{\"prices\":,\"missing\":\"remove\"}".length();
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(ContractModule.forEvents())
@@ -24,8 +26,11 @@ final class PriceRequests {
 
     private PriceRequests() {}
 
-    static JsonNode body(List<Price> prices) {
-        return JSON.valueToTree(Map.of("prices", prices));
+    static JsonNode body(List<Price> prices, Missing missing) {
+        return JSON.valueToTree(
+                missing == Missing.REFUSE
+                        ? Map.of("prices", prices)
+                        : Map.of("prices", prices, "missing", missing.name().toLowerCase(Locale.ROOT)));
     }
 
     static List<Price> read(JsonNode items) {

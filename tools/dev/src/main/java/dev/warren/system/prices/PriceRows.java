@@ -222,8 +222,7 @@ final class PriceRows {
                 columns.<@Nullable Instant>read(row, Field.FROM, cell -> dates.time(cell.plain(), false)),
                 columns.<@Nullable Instant>read(row, Field.UNTIL, cell -> dates.time(cell.plain(), true)),
                 name(row),
-                columns.<@Nullable ExactRate>read(
-                        row, Field.TAX_RATE, cell -> Rates.read(cell, columns.headingOf(Field.TAX_RATE))));
+                columns.<@Nullable ExactRate>read(row, Field.TAX_RATE, Rates::read));
         if (amount.type() == Type.NUMBER && new BigDecimal(amount.stored()).compareTo(money.getAmount()) != 0) {
             note("Reading %s as %s, as it is shown. It holds %s."
                     .formatted(columns.position(row, Field.AMOUNT), money.getAmount(), amount.stored()));

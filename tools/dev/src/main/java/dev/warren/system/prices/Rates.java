@@ -26,24 +26,30 @@ final class Rates {
     }
 
     /**
-     * @param heading a percent sign in it applies to a number without one
+     * Reads a cell of a column that is known to hold percentages, so the percent sign is optional.
+     *
      * @return null for an empty cell
      * @throws IllegalArgumentException if the cell is not clearly a percentage, or no order could have it
      */
-    static @Nullable ExactRate read(Cell cell, String heading) {
+    static @Nullable ExactRate read(Cell cell) {
         if (cell.text().isEmpty()) {
             return null;
         }
         Matcher number = NUMBER.matcher(cell.plain());
         if (!number.matches()) {
-            throw refused(cell, "");
+            throw refused(cell, " Correct it, or pass the column's heading to --ignore-column.");
         }
         var shown = new BigDecimal(number.group(1).replace(',', '.'));
         boolean hasSign = number.group(2) != null;
         BigDecimal percent = cell.type() == Type.NUMBER ? unrounded(cell, shown, hasSign) : shown;
         // Even below a percent sign, 0.19 is more likely a fraction than a rate of 0.19 %.
-        if (!hasSign && percent.signum() != 0 && (!heading.contains("%") || percent.compareTo(BigDecimal.ONE) < 0)) {
-            throw refused(cell, " Write it with a percent sign, because 0.19 can mean 19% or 0.19%.");
+        if (!hasSign && percent.signum() != 0 && percent.compareTo(BigDecimal.ONE) < 0) {
+            throw refused(
+                    cell,
+                    " It can mean %s or %s%%, so write the one that you mean."
+                            .formatted(
+                                    percent.movePointRight(2).stripTrailingZeros().toPlainString() + "%",
+                                    percent.toPlainString()));
         }
         if (percent.signum() < 0
                 || percent.compareTo(HUNDRED) >= 0

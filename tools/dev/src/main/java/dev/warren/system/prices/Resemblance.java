@@ -12,22 +12,22 @@ import java.util.stream.Collectors;
 import org.joda.money.CurrencyUnit;
 
 /**
- * Evidence that a column contains dates, prices or currencies. One cell suffices, because a sale often covers few articles.
+ * Evidence that a column contains dates, prices, currencies or tax rates. One cell suffices, because a sale often covers
+ * few articles.
  *
  * @param row the first row with such a value
  */
 record Resemblance(Kind kind, Row row) {
     enum Kind {
-        DATES("dates", "from or until"),
-        PRICES("prices", "amount, in place of the other column"),
-        CURRENCIES("currencies", "currency");
+        DATES("dates"),
+        PRICES("prices"),
+        CURRENCIES("currencies"),
+        RATES("tax rates");
 
         final String plural;
-        final String heading;
 
-        Kind(String plural, String heading) {
+        Kind(String plural) {
             this.plural = plural;
-            this.heading = heading;
         }
     }
 

@@ -6,18 +6,22 @@ import static dev.warren.system.launcher.Asking.parameter;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.errors.LocalException;
 import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.PriceChanges.Change;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import dev.warren.system.load.Edge;
 import dev.warren.system.prices.PriceFile.Contents;
-import dev.warren.system.prices.PriceImport.Change;
-import dev.warren.system.prices.PriceImport.Missing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.joda.money.CurrencyUnit;
 
 /**
  * The price list of a running shop.
@@ -49,8 +53,8 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
     /**
      * @param removesOthers whether to remove the articles that are not in the file
      * @param allowsFree whether the file may add a price of zero
-     * @throws LocalException {@code PRICES_MISSING}, {@code PRICES_FREE}, {@code PRICES_AMBIGUOUS} or
-     *     {@code PRICES_TOO_MANY}, before any change
+     * @throws LocalException {@code PRICES_MISSING}, {@code PRICES_FREE}, {@code PRICES_AMBIGUOUS},
+     *     {@code TAX_RATE_REQUIRED} or {@code PRICES_TOO_MANY}, before any change
      */
     public void importFrom(Contents file, Missing missing, boolean removesOthers, boolean allowsFree) {
         List<String> articles =
@@ -58,8 +62,16 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
         var listed = new ArrayList<Price>();
         // The shop's list can be the sum of many files, so only the SKUs of the other articles are kept.
         var others = new LinkedHashSet<String>();
-        if (removesOthers || articles.size() > MAX_READ_SINGLY) {
+        var taxed = new HashSet<CurrencyUnit>();
+        Instant now = Instant.now();
+        // The shop accepts or refuses one request as a whole, so a short file needs no check against other articles.
+        boolean isShort =
+                articles.size() <= MAX_READ_SINGLY && PriceRequests.bytes(file.prices()) <= PriceRequests.MAX_BYTES;
+        if (removesOthers || !isShort) {
             forEach(Optional.empty(), it -> {
+                if (it.isTaxed(now)) {
+                    taxed.add(it.currency());
+                }
                 if (Collections.binarySearch(articles, it.sku()) >= 0) {
                     listed.add(it);
                 } else if (removesOthers) {
@@ -72,7 +84,12 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
         if (!allowsFree) {
             PriceImport.requireNothingNewIsFree(listed, file.prices());
         }
-        apply(PriceImport.changes(listed, file.prices(), missing, Instant.now()));
+        List<Change> changes = PriceImport.changes(listed, taxed, file.prices(), missing, now);
+        if (!isShort) {
+            sendInBatches(file.prices(), missing, changes);
+        } else if (!changes.isEmpty()) {
+            send(file.prices(), missing, changes);
+        }
         String rest = removesOthers ? "removed: " + remove(others, file) : "were kept";
         report.accept("Prices imported: %s. SKUs in the file: %s. Other SKUs %s."
                 .formatted(file.prices().size(), articles.size(), rest));
@@ -89,32 +106,35 @@ public record ShopPrices(Edge shop, Consumer<String> report, Consumer<String> no
                 var before = new ArrayList<Price>();
                 forEach(Optional.of(sku), before::add);
                 done(() -> shop.delete("/prices?" + parameter("sku", Optional.of(sku))));
-                new Change(before, List.of()).lines().forEach(report);
+                PriceImport.lines(new Change(sku, before, List.of())).forEach(report);
                 removed++;
             }
         }
         return removed;
     }
 
-    private void apply(List<Change> changes) {
-        var batch = new ArrayList<Change>();
+    private void sendInBatches(List<Price> file, Missing missing, List<Change> changes) {
+        Map<String, List<Price>> bySku = file.stream().collect(Collectors.groupingBy(Price::sku));
+        var prices = new ArrayList<Price>();
+        int first = 0;
         int size = 0;
-        for (Change change : changes) {
-            int bytes = PriceRequests.bytes(change.after());
+        for (int i = 0; i < changes.size(); i++) {
+            List<Price> ofArticle = bySku.getOrDefault(changes.get(i).sku(), List.of());
+            int bytes = PriceRequests.bytes(ofArticle);
             if (size + bytes > PriceRequests.MAX_BYTES) {
-                send(batch);
-                batch.clear();
+                send(prices, missing, changes.subList(first, i));
+                prices.clear();
+                first = i;
                 size = 0;
             }
-            batch.add(change);
+            prices.addAll(ofArticle);
             size += bytes;
         }
-        send(batch);
+        send(prices, missing, changes.subList(first, changes.size()));
     }
 
-    private void send(List<Change> batch) {
-        List<Price> prices = batch.stream().flatMap(it -> it.after().stream()).toList();
-        done(() -> shop.post("/prices", PriceRequests.body(prices)));
-        batch.forEach(it -> it.lines().forEach(report));
+    private void send(List<Price> prices, Missing missing, List<Change> changes) {
+        done(() -> shop.post("/prices", PriceRequests.body(prices, missing)));
+        changes.forEach(it -> PriceImport.lines(it).forEach(report));
     }
 }

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.orders.prices.Price;
+import dev.warren.system.commands.PricesCommand;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Excel saves "CSV" in the code page of the user's Windows. */
 class CodePagesTest {
@@ -49,6 +53,23 @@ class CodePagesTest {
             assertThat(skus(csv, encoding, encoding)).containsExactly(word);
             assertThat(skus(csv, "UTF-8", "UTF-8")).containsExactly(word);
         }
+    }
+
+    @Test
+    void an_error_that_quotes_a_wrongly_decoded_character_names_the_encoding() {
+        assertThatThrownBy(() -> skus("sku;price;currency\r\nTEA;9,50;€\r\n", "windows-1252", "latin1"))
+                .hasMessageContainingAll("line 2", "ISO-8859-1 is not the file's encoding", "windows-1252");
+    }
+
+    @Test
+    void an_unknown_encoding_is_refused_with_names_that_work() {
+        var failures = new ArrayList<Exception>();
+
+        new CommandLine(new PricesCommand())
+                .setExecutionExceptionHandler((failure, command, parsed) -> failures.add(failure) ? 1 : 0)
+                .execute("import", "prices.csv", "--dry-run", "--encoding", "ANSI");
+
+        assertThat(failures).singleElement().asString().contains("BAD_OPTION", "but was \"ANSI\"", "windows-1252");
     }
 
     @ParameterizedTest

@@ -24,6 +24,15 @@ class NamesAndRatesTest extends PriceFileFixture {
             VAT rate (%)    | 5.5     | 0.055
             MwSt-Satz       | 7,00%   | 0.07
             Steuersatz in % | 0       | 0
+            tax_rate        | 19      | 0.19
+            tax_rate        | 0       | 0
+            Steuersatz      | 19,0    | 0.19
+            Taux de TVA     | 2,1     | 0.021
+            Sales tax rate  | 8.875   | 0.08875
+            taxPercent      | 3       | 0.03
+            VAT %           | 19      | 0.19
+            MwSt. (%)       | 19 %    | 0.19
+            USt.            | 19%     | 0.19
             """)
     void a_percentage_under_a_clear_heading_is_read_exactly(String heading, String cell, String rate)
             throws IOException {
@@ -32,31 +41,76 @@ class NamesAndRatesTest extends PriceFileFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Tax      | 19%
-            VAT      | 19%
-            Tax rate | 0.19
-            VAT rate | 2
-            VAT rate | reduced
+            VAT          | 19      | 0.19
+            Tax          | 1,90    | 0.019
+            MwSt         | 0       | 0
+            VAT 19%      | 1.58    | 0.0158
+            Tax rate (€) | 5       | 0.05
+            VAT rate     | 2       | 0.02
+            VAT rate DE  | 19      | 0.19
+            Net VAT rate | 19      | 0.19
+            Steuerklasse | 7       | 0.07
+            tax_class    | 19%     | 0.19
+            Rate         | 19 %    | 0.19
+            НДС          | 20%     | 0.2
             """)
-    void a_column_that_can_be_mistaken_is_reported_and_not_read(String heading, String cell) throws IOException {
+    void a_column_that_may_hold_rates_is_refused_until_the_user_names_or_ignores_it(
+            String heading, String cell, String rate) throws IOException {
+        assertThatThrownBy(() -> readOne(heading, cell))
+                .hasMessageContainingAll(
+                        "looks like tax rates (line 2: \"%s\")".formatted(cell),
+                        "--tax-column '%s'".formatted(heading),
+                        "--ignore-column '%s'".formatted(heading));
+
+        named = new NamedColumns(null, null, null, heading);
+        assertThat(readOne(heading, cell).taxRate()).hasToString(rate);
+
+        named = NamedColumns.NONE;
+        ignored.add(heading);
         assertThat(readOne(heading, cell).taxRate()).isNull();
-        assertThat(notes).contains("Ignored columns: \"%s\".".formatted(heading));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            VAT   | 19
-            VAT   | 0.19
-            VAT % | 0.19
-            VAT   | 100%
-            VAT   | -7%
-            VAT   | 8.87501%
-            VAT   | 1,90 €
+            tax_rate | 0.19     | can mean 19% or 0.19%
+            VAT %    | 0,07     | can mean 7% or 0.07%
+            VAT rate | reduced  | --ignore-column
+            VAT rate | 1900     | --ignore-column
+            VAT      | 100%     | below 100
+            VAT      | -7%      | --ignore-column
+            VAT      | 8.87501% | four decimals
+            VAT %    | 1,90 €   | --ignore-column
             """)
-    void a_named_column_must_hold_percentages(String heading, String cell) {
-        named = new NamedColumns(null, null, null, heading);
+    void a_column_of_rates_must_hold_percentages(String heading, String cell, String remedy) {
+        assertThatThrownBy(() -> readOne(heading, cell)).hasMessageContainingAll("line 2: tax_rate must", cell, remedy);
+    }
 
-        assertThatThrownBy(() -> readOne(heading, cell)).hasMessageContainingAll("line 2: tax_rate must", cell);
+    @Test
+    void other_columns_about_tax_do_not_stop_the_import() throws IOException {
+        assertThat(readOne("Tax;Tax class;Cocoa", "yes;reduced-rate;70%").taxRate())
+                .isNull();
+        assertThat(readOne("VAT;VAT %;Tax code", "1,90;19;1").taxRate()).hasToString("0.19");
+
+        named = new NamedColumns(null, "price");
+        assertThat(readOne("Price excl. VAT;VAT amount", "8,40;1,60").taxRate()).isNull();
+    }
+
+    @Test
+    void a_rate_can_follow_a_whole_amount_but_its_decimal_comma_needs_quotes() throws IOException {
+        read("sku,Price (€),Steuersatz,name\nTEA,10,7,Tea");
+        assertThat(contents.prices()).containsExactly(price("TEA", "10.00", "Tea", "0.07"));
+
+        assertThatThrownBy(() -> read("sku,Price (€),tax_rate,name\nTEA,9.90,5,5,"))
+                .hasMessageContainingAll("line 2: \"5,5\"", "in quotes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Plate", "\"Plate\"", "12\" plate"})
+    void a_quotation_mark_that_is_not_closed_is_refused_with_its_line(String laterName) {
+        String file = "Prices\nsku,Price (€),name\nTEA,9.90,\"Green\ntea\"\nMUG,12.50,\"Big mug\nPLATE,9.90,%s\n";
+
+        assertThatThrownBy(() -> read(file.formatted(laterName)))
+                .hasMessageContaining("line 5 has a cell that begins with a quotation mark");
     }
 
     @Test
@@ -74,6 +128,16 @@ class NamesAndRatesTest extends PriceFileFixture {
         read(new RawWorkbook().row("SKU", "Price (€)", "Tax rate %").row("TEA", 10, number(stored, format)));
 
         assertThat(contents.prices().getFirst().taxRate()).hasToString("0.08875");
+    }
+
+    @Test
+    void a_number_in_a_workbook_is_a_percentage_unless_it_may_be_a_fraction() throws IOException {
+        read(new RawWorkbook().row("SKU", "Price (€)", "tax_rate").row("TEA", 10, 19));
+
+        assertThat(contents.prices().getFirst().taxRate()).hasToString("0.19");
+        assertThatThrownBy(() -> read(
+                        new RawWorkbook().row("SKU", "Price (€)", "tax_rate").row("TEA", 10, 0.19)))
+                .hasMessageContainingAll("can mean 19% or 0.19%", "(cell C2)");
     }
 
     @ParameterizedTest
@@ -94,8 +158,11 @@ class NamesAndRatesTest extends PriceFileFixture {
     @Test
     void none_of_several_columns_of_names_or_rates_is_preferred() throws IOException {
         assertThat(readOne("Name;Product name", "Tea Ltd;Green tea").name()).isNull();
-        assertThat(readOne("Tax rate;VAT rate", "3%;19%").taxRate()).isNull();
-        assertThat(notes).anyMatch(it -> it.endsWith("add --tax-column 'Tax rate'."));
+        assertThatThrownBy(() -> readOne("Tax rate;VAT rate", "3%;19%"))
+                .hasMessageContainingAll("--tax-column 'Tax rate'", "--tax-column 'VAT rate'");
+
+        named = new NamedColumns(null, null, null, "VAT rate");
+        assertThat(readOne("Tax rate;VAT rate", "3%;19%").taxRate()).hasToString("0.19");
     }
 
     @Test

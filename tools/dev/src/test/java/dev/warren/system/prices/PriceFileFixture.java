@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reads a workbook or a CSV text, and returns its prices in words. */
 abstract class PriceFileFixture {
     final List<String> notes = new ArrayList<>();
+    final List<String> ignored = new ArrayList<>();
     String currencyOption;
     NamedColumns named = NamedColumns.NONE;
     PriceFile.Contents contents;
@@ -30,7 +31,7 @@ abstract class PriceFileFixture {
     }
 
     private List<String> read(Path file) {
-        contents = new PriceFile(ZoneOffset.UTC, List.of(), named, null, currencyOption, UTF_8, notes::add).read(file);
+        contents = new PriceFile(ZoneOffset.UTC, ignored, named, null, currencyOption, UTF_8, notes::add).read(file);
         return contents.prices().stream().map(Price::toString).toList();
     }
 }

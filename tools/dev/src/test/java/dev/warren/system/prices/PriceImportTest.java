@@ -1,16 +1,20 @@
 package dev.warren.system.prices;
 
-import static dev.warren.system.prices.PriceImport.Missing.KEEP;
-import static dev.warren.system.prices.PriceImport.Missing.REFUSE;
-import static dev.warren.system.prices.PriceImport.Missing.REMOVE;
+import static dev.warren.orders.prices.PriceChanges.Missing.KEEP;
+import static dev.warren.orders.prices.PriceChanges.Missing.REFUSE;
+import static dev.warren.orders.prices.PriceChanges.Missing.REMOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.ExactRate;
 import dev.warren.orders.prices.Price;
+import dev.warren.orders.prices.PriceChanges.Change;
+import dev.warren.orders.prices.PriceChanges.Missing;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,11 +72,11 @@ class PriceImportTest {
         var jam = new Price("JAM", Money.parse("EUR 4.00"), null, null);
         var mug = new Price("MUG", Money.parse("GBP 7.00"), null, null);
 
-        var changes = PriceImport.changes(
-                List.of(EUROS, DOLLARS, jam, mug), List.of(jam, DOLLARS, tea("EUR 11.00", null, null)), REFUSE, NOW);
+        var changes = changes(
+                List.of(EUROS, DOLLARS, jam, mug), List.of(jam, DOLLARS, tea("EUR 11.00", null, null)), REFUSE);
 
         assertThat(changes).hasSize(1);
-        assertThat(changes.getFirst().lines())
+        assertThat(PriceImport.lines(changes.getFirst()))
                 .containsExactly("Removed: TEA at EUR 10.00", "Added:   TEA at EUR 11.00");
     }
 
@@ -81,7 +85,7 @@ class PriceImportTest {
         Price named = EUROS.with("Tea", ExactRate.parse("0.07"));
         Price free = tea("EUR 0.00", null, null);
 
-        assertThat(PriceImport.changes(List.of(named), List.of(EUROS), REFUSE, NOW))
+        assertThat(changes(List.of(named), List.of(EUROS), REFUSE))
                 .isEmpty();
         assertThat(after(named, SALE, KEEP))
                 .hasSize(3)
@@ -94,9 +98,9 @@ class PriceImportTest {
     void a_changed_rate_is_reported() {
         Price named = EUROS.with("Tea", ExactRate.parse("0.07"));
 
-        var changes = PriceImport.changes(List.of(named), List.of(EUROS.with(null, ExactRate.ZERO)), REFUSE, NOW);
+        var changes = changes(List.of(named), List.of(EUROS.with(null, ExactRate.ZERO)), REFUSE);
 
-        assertThat(changes.getFirst().lines())
+        assertThat(PriceImport.lines(changes.getFirst()))
                 .containsExactly(
                         "Removed: TEA at EUR 10.00, named \"Tea\", with 7% tax",
                         "Added:   TEA at EUR 10.00, named \"Tea\", with 0% tax");
@@ -108,12 +112,45 @@ class PriceImportTest {
                 tea("EUR 10.00", null, MARCH).with(null, ExactRate.parse("0.07")),
                 tea("EUR 10.00", MARCH, null).with(null, ExactRate.parse("0.19")));
 
-        assertThatThrownBy(() -> PriceImport.changes(listed, List.of(EUROS), REFUSE, NOW))
+        assertThatThrownBy(() -> changes(listed, List.of(EUROS), REFUSE))
                 .hasMessageContainingAll("PRICES_AMBIGUOUS", "0.07, 0.19", "tax_rate");
     }
 
-    private static List<Price> after(Price listed, Price imported, PriceImport.Missing missing) {
-        return PriceImport.changes(List.of(listed), List.of(imported), missing, NOW)
+    @Test
+    void a_price_needs_a_rate_if_the_list_or_the_file_has_one_in_its_currency() {
+        Price jam = new Price("JAM", Money.parse("EUR 4.00"), null, null, null, ExactRate.parse("0.07"));
+
+        assertThatThrownBy(() -> inTaxedEuros(List.of(), EUROS, DOLLARS))
+                .hasMessageContainingAll("TAX_RATE_REQUIRED", "TEA at EUR 10.00", "tax_rate")
+                .hasMessageNotContaining("USD");
+        assertThatThrownBy(() -> changes(List.of(EUROS), List.of(EUROS, jam), REFUSE))
+                .hasMessageContainingAll("TAX_RATE_REQUIRED", "TEA at EUR 10.00");
+        assertThat(inTaxedEuros(List.of(), EUROS.with(null, ExactRate.ZERO), DOLLARS))
+                .hasSize(1);
+        assertThat(inTaxedEuros(List.of(SALE.with(null, jam.taxRate())), EUROS)).hasSize(1);
+    }
+
+    @Test
+    void a_price_that_is_past_kept_or_only_repeated_needs_no_rate() {
+        Price past = tea("EUR 9.00", null, JANUARY);
+
+        assertThat(inTaxedEuros(List.of(), past)).hasSize(1);
+        assertThat(inTaxedEuros(List.of(EUROS), DOLLARS).getFirst().after()).contains(EUROS);
+        assertThat(inTaxedEuros(List.of(EUROS), EUROS)).isEmpty();
+        assertThat(changes(List.of(), List.of(past.with(null, ExactRate.ZERO), SALE), REFUSE))
+                .hasSize(1);
+    }
+
+    private static List<Change> inTaxedEuros(List<Price> listed, Price... file) {
+        return PriceImport.changes(listed, Set.of(CurrencyUnit.EUR), List.of(file), KEEP, NOW);
+    }
+
+    private static List<Change> changes(List<Price> listed, List<Price> file, Missing missing) {
+        return PriceImport.changes(listed, Set.of(), file, missing, NOW);
+    }
+
+    private static List<Price> after(Price listed, Price imported, Missing missing) {
+        return changes(List.of(listed), List.of(imported), missing)
                 .getFirst()
                 .after();
     }

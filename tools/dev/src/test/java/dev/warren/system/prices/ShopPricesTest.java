@@ -1,7 +1,7 @@
 package dev.warren.system.prices;
 
-import static dev.warren.system.prices.PriceImport.Missing.KEEP;
-import static dev.warren.system.prices.PriceImport.Missing.REFUSE;
+import static dev.warren.orders.prices.PriceChanges.Missing.KEEP;
+import static dev.warren.orders.prices.PriceChanges.Missing.REFUSE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +27,8 @@ class ShopPricesTest extends PriceFileFixture {
             {"nextCursor": null, "items": [
               {"sku": "TEA", "price": {"amount": "10.00", "currency": "EUR"}, "until": "2999-01-01T00:00:00Z"},
               {"sku": "JAM", "price": {"amount": "4.00", "currency": "EUR"}},
-              {"sku": "MUG", "price": {"amount": "7.00", "currency": "EUR"}}]}""";
+              {"sku": "MUG", "price": {"amount": "7.00", "currency": "EUR"}},
+              {"sku": "MUG", "price": {"amount": "6.00", "currency": "GBP"}, "taxRate": "0.2"}]}""";
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
     private final List<String> queries = new CopyOnWriteArrayList<>();
@@ -102,17 +103,17 @@ class ShopPricesTest extends PriceFileFixture {
                 .hasMessageNotContaining("POT");
         assertThat(changes).isEmpty();
 
-        prices.importFrom(contents, REFUSE, false, true);
+        prices.importFrom(contents, KEEP, false, true);
         assertThat(report).contains("Added:   MUG at EUR 0.00");
     }
 
     @Test
-    void a_kept_price_is_sent_again_with_its_dates() throws IOException {
+    void the_shop_is_asked_to_keep_the_missing_prices() throws IOException {
         read("sku,currency,amount\nTEA,USD,12.00");
 
         prices.importFrom(contents, KEEP, false, false);
 
-        assertThat(changes).singleElement().asString().contains("POST", "12.00", "10.00", "\"until\":\"2999-01-01T");
+        assertThat(changes).singleElement().asString().contains("POST", "12.00", "\"missing\":\"keep\"");
         assertThat(report)
                 .containsExactly(
                         "Added:   TEA at USD 12.00", "Prices imported: 1. SKUs in the file: 1. Other SKUs were kept.");
@@ -140,6 +141,19 @@ class ShopPricesTest extends PriceFileFixture {
 
         assertThat(queries).containsExactly("limit=200");
         assertThat(report).contains("Removed: JAM at EUR 4.00").noneMatch(it -> it.contains("MUG"));
+    }
+
+    @Test
+    void a_long_file_with_a_price_that_lacks_its_rate_is_refused_before_its_first_request() throws IOException {
+        var csv = new StringBuilder("sku,currency,amount\n");
+        for (int i = 0; i < 50; i++) {
+            csv.append("POT-%s,EUR,30.00\n".formatted(i));
+        }
+        read(csv + "CUP,GBP,3.00");
+
+        assertThatThrownBy(() -> prices.importFrom(contents, REFUSE, false, false))
+                .hasMessageContainingAll("TAX_RATE_REQUIRED", "CUP at GBP 3.00");
+        assertThat(changes).isEmpty();
     }
 
     @Test
