@@ -66,7 +66,7 @@ public final class PaymentService {
                         user -> new Search.Hits(
                                 payments.openOrders(user.userId().value(), Search.MOST_HITS + 1)))
                 .answers(EventContract.request(Catalogue.PAYMENT_HOLDS), asked -> payments.holds(asked.orderIds()))
-                .start(new PaymentDecider(terms), states, calls);
+                .start(new PaymentDecider(terms, provider.mode()), states, calls);
     }
 
     @Context

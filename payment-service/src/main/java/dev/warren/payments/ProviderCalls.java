@@ -76,10 +76,7 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
 
     /** A withdrawn refund is reported together with its cause, from which the next refund is calculated. */
     private Returns giveBack(GiveBack call) {
-        var refund = Returns.of(
-                adoption == null
-                        ? provider.refund(call.key(), call.captureReference(), call.amount())
-                        : adoption.refund(call));
+        var refund = Returns.of(adoption == null ? call.sendTo(provider) : adoption.refund(call));
         return refund.has(RefundStatus.WITHDRAWN) ? refund.with(look(call.captureReference())) : refund;
     }
 

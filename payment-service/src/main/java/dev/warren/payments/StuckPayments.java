@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.scheduling.annotation.Scheduled;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of payments that nothing here can bring to an end, so their orders stay unsettled: each as one error in the log of every
- * process, and all of them (up to 1,000) as the gauge {@code warren.payments.stuck}, looked for every 10 s.
+ * Reports the payments that are listed under {@code needsSomebody}, every 10 s: each as one error in the log of every
+ * process, and up to 1,000 of them as the gauge {@code warren.payments.stuck}.
  */
 @Context
 final class StuckPayments {
@@ -33,14 +34,14 @@ final class StuckPayments {
         this.payments = payments;
         this.stuck = new AtomicInteger();
         Gauge.builder("warren.payments.stuck", stuck, AtomicInteger::get)
-                .description("Number of payments that are UNRESOLVED or REFUND_FAILED and need an operator")
+                .description("Number of payments that are unresolved, are disputed or owe money")
                 .register(meters);
     }
 
     @Scheduled(initialDelay = "10s", fixedDelay = "10s", scheduler = DatabaseJobs.SCHEDULER)
     void look() {
         try {
-            var found = payments.stuck(MOST);
+            var found = payments.needingSomebody(Optional.empty(), Optional.empty(), MOST);
             stuck.set(found.size());
             found.stream().filter(payment -> !told.contains(payment.id())).forEach(StuckPayments::tell);
             told = found.stream().map(PaymentSummary::id).collect(Collectors.toSet());
@@ -51,12 +52,15 @@ final class StuckPayments {
 
     private static void tell(PaymentSummary payment) {
         log.error(
-                "PAYMENT_STUCK: payment {} of order {} is {} ({}) and cannot complete"
-                        + " automatically. Check it in the payment provider's records; see"
-                        + " docs/operations/runbooks.md.",
+                "PAYMENT_STUCK: payment {} of order {} is {} and needs an operator. It owes {}. See"
+                        + " docs/operations/runbooks.md#a-payment-needs-an-operator.",
                 payment.id(),
                 payment.orderId(),
-                payment.status(),
-                payment.reason());
+                payment.reason() == null ? payment.status() : payment.status() + " (" + payment.reason() + ")",
+                payment.owed().isEmpty()
+                        ? "nothing"
+                        : payment.owed().stream()
+                                .map(it -> it.amount() + " (" + it.cause() + ")")
+                                .collect(Collectors.joining(" and ")));
     }
 }

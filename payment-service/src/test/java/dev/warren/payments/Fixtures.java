@@ -1,13 +1,16 @@
 package dev.warren.payments;
 
+import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
 import dev.warren.events.PaymentStep;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.events.UserId;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Owed;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
@@ -22,6 +25,7 @@ import dev.warren.payments.domain.PaymentInput.OrderCancelled;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.ProviderCall;
+import dev.warren.payments.domain.Sender;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.ProviderTerms;
@@ -32,6 +36,7 @@ import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -110,8 +115,27 @@ public final class Fixtures {
         return after(aCapturedPayment(), dispute(null));
     }
 
+    /** A return of one unit of the line with its number, accepted while no unassigned money was known. */
     public static PaymentInput returned(int number, Money refund) {
-        return new PaymentInput.ItemsReturned(ORDER, USER, TOTAL, number, refund);
+        return returned(number, refund, TOTAL.multipliedBy(0));
+    }
+
+    /** @param unassigned null for the event of an earlier release */
+    public static PaymentInput returned(int number, Money refund, @Nullable Money unassigned) {
+        var items = List.of(new ReturnedUnits(number, "TEA", 1, true, refund));
+        return new PaymentInput.ItemsReturned(ORDER, USER, TOTAL, number, refund, items, unassigned);
+    }
+
+    public static Sender operator(@Nullable String key, ExpectedVersion version) {
+        return new Sender("olga", key, new UUID(0, 7), version);
+    }
+
+    /** Returns what the payment owes, each item as {@code ID AMOUNT CAUSE [ACTIONS]} without the key's prefix. */
+    public static List<String> owed(Payment payment) {
+        return Owed.of(payment).stream()
+                .map(it -> "%s %s %s %s"
+                        .formatted(it.id().replace("refund-" + ORDER, ""), it.amount(), it.cause(), it.actions()))
+                .toList();
     }
 
     public static PaymentInput capture(CaptureAnswer answer) {

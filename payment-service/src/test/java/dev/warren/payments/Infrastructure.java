@@ -70,10 +70,11 @@ public final class Infrastructure extends TestInfrastructure {
     /** Returns one shipped unit, which is worth the refund. */
     public void returnUnit(OrderId order, int number, Money refund) {
         var items = List.of(new ReturnedUnits(1, "TEA", 1, true, refund));
+        Money none = Money.zero(refund.getCurrencyUnit());
         var units = new StockUnits(number + 1, List.of(new StockUnits.Article("TEA", 0, 3)));
         publish(
                 new OrderEvent.ItemsReturned(
-                        order, Fixtures.USER, Fixtures.TOTAL, number, items, false, refund, units, null),
+                        order, Fixtures.USER, Fixtures.TOTAL, number, items, false, refund, units, null, none),
                 4 + number);
     }
 

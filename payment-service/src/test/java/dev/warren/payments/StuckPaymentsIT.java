@@ -12,6 +12,8 @@ import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Unresolved;
+import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.provider.Returns;
 import dev.warren.payments.storage.PaymentStates;
 import dev.warren.payments.storage.Payments;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -66,10 +68,11 @@ class StuckPaymentsIT {
             assertThat(log.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .containsExactlyInAnyOrder(
-                            told(refundFailed, "REFUND_FAILED (REFUND_REFUSED)"),
-                            told(unresolved, "UNRESOLVED (REFUND_UNKNOWN)"));
+                            told(refundFailed, "REFUND_FAILED (REFUND_REFUSED)", "EUR 42.50 (REFUND_FAILED)"),
+                            told(unresolved, "UNRESOLVED (REFUND_UNKNOWN)", "nothing"));
 
-            new PaymentStates().save(connection, List.of(new Change<>(unresolved, captured(2))));
+            var answered = new PaymentInput.RefundAnswered(unresolved.orderId(), Returns.NONE);
+            new PaymentStates().save(connection, List.of(new Change<>(unresolved, Fixtures.after(unresolved, answered))));
             stuckPayments.look();
 
             assertThat(meters.get("warren.payments.stuck").gauge().value()).isEqualTo(1);
@@ -86,9 +89,9 @@ class StuckPaymentsIT {
         return Asking.first(Fixtures.START, Fixtures.TERMS);
     }
 
-    private static String told(Payment.Billed payment, String how) {
-        return ("PAYMENT_STUCK: payment %s of order %s is %s and cannot complete automatically."
-                        + " Check it in the payment provider's records; see docs/operations/runbooks.md.")
-                .formatted(payment.bill().paymentId(), payment.orderId(), how);
+    private static String told(Payment.Billed payment, String how, String owed) {
+        return ("PAYMENT_STUCK: payment %s of order %s is %s and needs an operator. It owes %s."
+                        + " See docs/operations/runbooks.md#a-payment-needs-an-operator.")
+                .formatted(payment.bill().paymentId(), payment.orderId(), how, owed);
     }
 }

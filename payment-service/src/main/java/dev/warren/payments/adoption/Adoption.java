@@ -69,7 +69,7 @@ public final class Adoption {
         Returns made = lost.mayAffect(call.orderId()) ? provider.look(call.captureReference()) : Returns.NONE;
         return made.refund(call.key())
                 .or(() -> withdrawnEarlier(call, made))
-                .orElseGet(() -> provider.refund(call.key(), call.captureReference(), call.amount()));
+                .orElseGet(() -> call.sendTo(provider));
     }
 
     /** A withdrawn refund leaves no record at the provider. Only the next refund of the same return reveals it. */

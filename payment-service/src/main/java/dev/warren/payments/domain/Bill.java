@@ -5,19 +5,26 @@ import dev.warren.events.PaymentId;
 import dev.warren.events.UserId;
 import dev.warren.payments.domain.PaymentInput.OrderNews;
 import dev.warren.payments.domain.PaymentInput.PaymentRequested;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.RefundBasis;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be paid, by whom and how: fixed from the request on.
+ * What is to be paid, by whom and how: fixed from the request on. Every state of a payment has the bill, so it also
+ * carries the two facts that outlast a change of state.
  *
  * @param reference the shop's own cart or order number; null if the order has none
  * @param locale the customer's language; null if the order has none
+ * @param mode the provider's mode at the capture; null before that, and if it was not recorded
+ * @param version the payment's version, from 1
  */
 public record Bill(
         PaymentId paymentId,
@@ -29,7 +36,9 @@ public record Bill(
         @Nullable String returnUrl,
         @Nullable String checkoutHash,
         @Nullable String reference,
-        @Nullable String locale) {
+        @Nullable String locale,
+        @Nullable Mode mode,
+        long version) {
 
     public static Bill of(PaymentRequested order, Instant now) {
         return new Bill(
@@ -42,7 +51,25 @@ public record Bill(
                 order.returnUrl(),
                 order.checkoutHash(),
                 order.reference(),
-                order.locale());
+                order.locale(),
+                null,
+                1);
+    }
+
+    Bill with(@Nullable Mode newMode, long newVersion) {
+        return new Bill(
+                paymentId,
+                orderId,
+                userId,
+                amount,
+                method,
+                requestedAt,
+                returnUrl,
+                checkoutHash,
+                reference,
+                locale,
+                newMode,
+                newVersion);
     }
 
     /** Of the first refund that a cancellation asks for; the keys of all others begin so. */
@@ -51,7 +78,7 @@ public record Bill(
     }
 
     public static String refundKey(OrderId order) {
-        return "refund-" + order;
+        return RefundBasis.OWN_KEYS + order;
     }
 
     /** Whether a cancellation asked for the refund, as opposed to an operator or a user of the provider's dashboard. */
@@ -62,6 +89,19 @@ public record Bill(
     /** Whether the refund replaces failed ones at an operator's request. */
     boolean isRetry(Refund refund) {
         return refund.key().startsWith(refundKey() + "-" + Refunds.RETRY);
+    }
+
+    /** The replacement of a failed refund, by a retry or at the provider, pays only what that refund owed. */
+    boolean isReplacement(Refund refund, List<Refund> earlier) {
+        return refund.key().startsWith(refundKey())
+                ? isRetry(refund)
+                : earlier.stream()
+                        .anyMatch(it -> it.status() == RefundStatus.REPLACED
+                                && it.amount().equals(refund.amount()));
+    }
+
+    Money zero() {
+        return Money.zero(amount.getCurrencyUnit());
     }
 
     /** What is said of the order later on and was otherwise when the payment was requested, in words. */

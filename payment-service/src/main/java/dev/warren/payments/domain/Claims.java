@@ -1,52 +1,58 @@
 package dev.warren.payments.domain;
 
-import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.provider.Refund;
-import dev.warren.payments.provider.Refund.RefundStatus;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.joda.money.Money;
-import org.joda.money.MoneyUtils;
+import org.jspecify.annotations.Nullable;
 
-/** Calculates the refunds that the returns of an order are still owed. */
-final class Claims {
+/**
+ * What the order claims of its payment, and what operators have decided about that.
+ *
+ * @param returns by the number of the return
+ * @param decisions oldest first
+ * @param isCancellationInherited whether an earlier release held the cancellation's refund for a dispute
+ */
+public record Claims(Map<Integer, Claim> returns, List<OperatorDecision> decisions, boolean isCancellationInherited) {
 
-    private Claims() {}
+    public static final Claims NONE = new Claims(Map.of(), List.of(), false);
 
     /**
-     * Returns the refunds to ask for. If too little remains of the payment, the earlier return is paid first. A dispute
-     * names no units, so a chargeback counts as paid for the returns: an operator can refund more, but not take it back.
+     * @param owed the {@link Owed#id} that was decided on
+     * @param closed the part of it that was closed without paying
      */
-    static List<Refund> due(Captured payment) {
-        var due = new ArrayList<Refund>();
-        Money left = payment.left();
-        Money chargedBack = payment.returns().chargedBack(payment.bill().amount());
-        for (var claim : new TreeMap<>(payment.claims()).entrySet()) {
-            int number = claim.getKey();
-            Money unsent = claim.getValue().minus(sent(payment, number));
-            Money offset =
-                    unsent.isPositive() ? MoneyUtils.min(unsent, chargedBack) : Money.zero(left.getCurrencyUnit());
-            chargedBack = chargedBack.minus(offset);
-            Money amount = MoneyUtils.min(unsent.minus(offset), left);
-            if (amount.isPositive()) {
-                String key = new ReturnKey(number, ReturnKey.lastAttempt(payment.returns(), number) + 1)
-                        .format(payment.orderId());
-                due.add(new Refund(key, amount, RefundStatus.ASKED, null));
-                left = left.minus(amount);
-            }
-        }
-        return due;
+    public record OperatorDecision(
+            String owed, Money refund, Money closed, @Nullable String author) {}
+
+    public Claims with(int number, Claim claim) {
+        var all = new HashMap<>(returns);
+        all.put(number, claim);
+        return new Claims(Map.copyOf(all), decisions, isCancellationInherited);
     }
 
-    /** A refund that failed or was cancelled at the provider counts, because an operator decides about its amount. */
-    private static List<Money> sent(Captured payment, int number) {
-        return payment.returns().refunds().stream()
-                .filter(it -> it.status() != RefundStatus.WITHDRAWN)
-                .filter(it -> ReturnKey.parse(it.key())
-                        .filter(key -> key.number() == number)
-                        .isPresent())
-                .map(Refund::amount)
-                .toList();
+    Claims with(OperatorDecision decision) {
+        return new Claims(
+                returns, Stream.concat(decisions.stream(), Stream.of(decision)).toList(), isCancellationInherited);
+    }
+
+    public Claims withCancellationInherited(boolean isInherited) {
+        return new Claims(returns, decisions, isInherited);
+    }
+
+    boolean isDecided(Refund refund) {
+        return decisions.stream().anyMatch(it -> it.owed().equals(refund.key()));
+    }
+
+    /** Returns the number of the return that a refund is for. The refund of a return that a restore lost has none. */
+    Optional<Integer> returnOf(Refund refund) {
+        return ReturnKey.parse(refund.key())
+                .map(ReturnKey::number)
+                .filter(number -> returns.get(number) instanceof Claim claim
+                        && (refund.units() == null
+                                || claim.units() == null
+                                || refund.units().equals(claim.units())));
     }
 }

@@ -3,6 +3,7 @@ package dev.warren.payments.domain;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentRefusal;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.joda.money.Money;
+import org.joda.money.MoneyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** What the payment of an order has come to. */
@@ -26,12 +28,23 @@ public sealed interface Payment {
         return this instanceof Active it && it.asking() != null ? it.asking().deadline() : null;
     }
 
+    /** Returns the capture and what has become of it, also while the payment is unresolved; null if there is none. */
+    default @Nullable Captured captured() {
+        return (this instanceof Unresolved held ? held.was() : this) instanceof Captured it ? it : null;
+    }
+
     /** Cancelled before payment was requested: a later request is declined. Kept for good. */
     record Tombstone(OrderId orderId, Instant since) implements Payment {}
 
     /** There is something to pay. */
     sealed interface Billed extends Payment {
         Bill bill();
+
+        Billed with(Bill next);
+
+        default long version() {
+            return bill().version();
+        }
 
         @Override
         default OrderId orderId() {
@@ -51,6 +64,9 @@ public sealed interface Payment {
         long sequence();
 
         Active cancelled();
+
+        @Override
+        Active with(Bill next);
     }
 
     /** @param reference what the provider has opened for it, if anything */
@@ -65,6 +81,11 @@ public sealed interface Payment {
         @Override
         public Instant since() {
             return asking.since();
+        }
+
+        @Override
+        public Capturing with(Bill next) {
+            return new Capturing(next, reference, attempt, isCancelled, sequence, asking);
         }
 
         public Capturing asking(Asking next) {
@@ -88,6 +109,11 @@ public sealed interface Payment {
         }
 
         @Override
+        public Declined with(Bill next) {
+            return new Declined(next, reference, reason, answer, isAbandoned);
+        }
+
+        @Override
         public Instant since() {
             return answer.at();
         }
@@ -106,9 +132,8 @@ public sealed interface Payment {
     /**
      * The money was taken; some or all of it may have gone back since.
      *
-     * @param requests by the key of their refund. Earlier releases recorded none
-     * @param authors the operators who requested refunds, by the key of the refund
-     * @param claims what each return of the order is worth, by the return's number, whether or not it is refunded yet
+     * @param requests by the key of their refund, or the name that {@link Repeats} gives them. Earlier releases recorded none
+     * @param authors the operators who requested refunds, by the key of the refund, and those who recorded repayments
      * @param paidWith the method that paid; null if it was the first attempt's
      */
     record Captured(
@@ -121,7 +146,7 @@ public sealed interface Payment {
             Instant since,
             Map<String, RefundRequest> requests,
             Map<String, String> authors,
-            Map<Integer, Money> claims,
+            Claims claims,
             @Nullable String paidWith)
             implements Active {
 
@@ -140,7 +165,7 @@ public sealed interface Payment {
                     answer.at(),
                     Map.of(),
                     Map.of(),
-                    Map.of(),
+                    Claims.NONE,
                     paidWith);
         }
 
@@ -149,12 +174,40 @@ public sealed interface Payment {
             return returns.left(bill.amount());
         }
 
+        /** Like {@link #left}, but never negative. */
+        public Money remaining() {
+            return MoneyUtils.max(left(), bill.zero());
+        }
+
+        /** Returns the money that has gone back, or was promised, without naming units. */
+        public Money unassigned() {
+            return UnassignedMoney.of(this);
+        }
+
+        /** Returns the key in {@link #authors} of the operator who recorded that a refund was paid another way. */
+        public static String repaymentOf(String refundKey) {
+            return "repaid:" + refundKey;
+        }
+
+        @Override
+        public Captured with(Bill next) {
+            return new Captured(
+                    next, receipt, returns, isCancelled, sequence, asking, since, requests, authors, claims, paidWith);
+        }
+
         /**
-         * What the shop keeps of a cancelled order because it cancelled the cancellation's refund at the provider. Only
-         * an operator refunds it.
+         * What the cancellation of the order does not refund: its own refund that the shop cancelled at the provider,
+         * and what an operator had closed without paying. Only an operator refunds it. It can exceed what remains.
          */
         public Money withheld() {
-            return Withholding.of(bill, isCancelled ? returns.refunds() : List.of());
+            return isCancelled ? Withholding.of(bill, returns.refunds()).plus(closed()) : bill.zero();
+        }
+
+        Money closed() {
+            return bill.zero()
+                    .plus(claims.decisions().stream()
+                            .map(Claims.OperatorDecision::closed)
+                            .toList());
         }
 
         public Captured asking(@Nullable Asking next) {
@@ -184,10 +237,19 @@ public sealed interface Payment {
                     bill, receipt, returns, isCancelled, sequence, asking, since, requests, all, claims, paidWith);
         }
 
-        Captured withClaim(int number, Money amount) {
-            var all = plus(claims, number, amount);
+        public Captured with(Claims next) {
             return new Captured(
-                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, authors, all, paidWith);
+                    bill, receipt, returns, isCancelled, sequence, asking, since, requests, authors, next, paidWith);
+        }
+
+        /**
+         * Adds a return that an earlier release accepted. That release refunded it whatever had gone back before, so
+         * only money that goes back from now on holds it.
+         */
+        public Captured withInheritedClaim(int number, Money refund, List<ReturnedUnits> items) {
+            var claim = new Claim(refund, refund, bill.zero(), true, items);
+            Money known = with(claims.with(number, claim)).unassigned();
+            return with(claims.with(number, new Claim(refund, refund, known, true, items)));
         }
 
         private static <K, V> Map<K, V> plus(Map<K, V> entries, K key, V value) {
@@ -251,6 +313,11 @@ public sealed interface Payment {
         @Override
         public Bill bill() {
             return was.bill();
+        }
+
+        @Override
+        public Unresolved with(Bill next) {
+            return new Unresolved(was.with(next), since, hold);
         }
 
         Unresolved cancelled() {

@@ -7,6 +7,7 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentRefusal;
 import dev.warren.messaging.Decider;
 import dev.warren.messaging.Decision;
+import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.domain.Payment.Billed;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
@@ -17,6 +18,7 @@ import dev.warren.payments.domain.PaymentInput.CallResult;
 import dev.warren.payments.domain.PaymentInput.CaptureAnswered;
 import dev.warren.payments.domain.PaymentInput.CaptureUnknown;
 import dev.warren.payments.domain.PaymentInput.DeadlinePassed;
+import dev.warren.payments.domain.PaymentInput.DecisionMade;
 import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
@@ -28,6 +30,7 @@ import dev.warren.payments.domain.PaymentInput.RefundUnknown;
 import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.domain.PaymentInput.StaffCommand;
 import dev.warren.payments.domain.PaymentInput.Wish;
 import dev.warren.payments.provider.CaptureAnswer.Adopted;
 import dev.warren.payments.provider.CaptureAnswer.Held;
@@ -36,6 +39,7 @@ import dev.warren.payments.provider.CaptureAnswer.Refused;
 import dev.warren.payments.provider.CaptureAnswer.Taken;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Hold;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Instant;
@@ -52,10 +56,19 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
 
     private final Captures captures;
     private final Refunds refunds;
+    private final StaffRefunds staff;
+    private final @Nullable Mode mode;
 
     public PaymentDecider(ProviderTerms terms) {
+        this(terms, null);
+    }
+
+    /** @param mode the provider's mode, which is stored with each capture */
+    public PaymentDecider(ProviderTerms terms, @Nullable Mode mode) {
         this.captures = new Captures(terms);
         this.refunds = new Refunds(terms);
+        this.staff = new StaffRefunds(refunds);
+        this.mode = mode;
     }
 
     @Override
@@ -73,7 +86,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         it.locale());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             case OrderEvent.ItemsReturned it ->
-                new ItemsReturned(it.orderId(), it.userId(), it.total(), it.number(), it.refund());
+                new ItemsReturned(it.orderId(), it.userId(), it.total(), it.number(), it.refund(), it.items(), it.unassigned());
             default ->
                 throw new IllegalArgumentException("payment-service does not consume "
                         + event.getClass().getSimpleName()
@@ -88,6 +101,38 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
 
     @Override
     public Decision<Payment, ProviderCall> decide(@Nullable Payment state, PaymentInput input, Instant now) {
+        if (!(state instanceof Billed before)) {
+            return transition(state, input, now);
+        }
+        Decision<Payment, ProviderCall> decision = input instanceof StaffCommand command
+                ? repeatedOrStale(before, command).orElseGet(() -> transition(before, input, now))
+                : transition(before, input, now);
+        return decision instanceof Decided<Payment, ProviderCall> it && it.state() instanceof Billed after
+                ? Decided.of(recorded(before, after, input), it.published(), it.effects())
+                : decision;
+    }
+
+    /** The key comes first, because the first request has raised the version. */
+    private static Optional<Decision<Payment, ProviderCall>> repeatedOrStale(Billed payment, StaffCommand command) {
+        return Optional.ofNullable(payment.captured())
+                .flatMap(it -> Repeats.recognize(it, command))
+                .or(() -> command.sender()
+                        .version()
+                        .mismatch(StaffCommand.CHANGED, "the payment of order " + payment.orderId(), payment.version())
+                        .map(Decision::reject));
+    }
+
+    /** Adds what every transition stores: the version, the mode of a capture, and the key of a command. */
+    private Payment recorded(Billed before, Billed after, PaymentInput input) {
+        Captured earlier = before.captured();
+        Billed next = earlier != null && after instanceof Captured it && input instanceof StaffCommand command
+                ? Repeats.remember(earlier, it, command)
+                : after;
+        Mode captureMode = earlier == null && after instanceof Captured ? mode : before.bill().mode();
+        return next.with(next.bill().with(captureMode, Versions.after(before, after)));
+    }
+
+    private Decision<Payment, ProviderCall> transition(@Nullable Payment state, PaymentInput input, Instant now) {
         if (state instanceof Billed it && input instanceof OrderNews news) {
             Optional<String> mistake = it.bill().contradictedBy(news);
             if (mistake.isPresent()) {
@@ -150,6 +195,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         wish.method().equals(it.attempt().method()) ? ignore() : refused(it, wish);
                     case RefundAsked wish -> refused(it, wish);
                     case RepaymentRecorded wish -> refused(it, wish);
+                    case DecisionMade wish -> refused(it, wish);
                 };
             case Declined it ->
                 switch (input) {
@@ -165,8 +211,9 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 switch (input) {
                     case PaymentRequested again -> Refunds.answerAgain(it);
                     case OrderCancelled order -> it.isCancelled() ? ignore() : refunds.cancel(it, now);
-                    case ItemsReturned again when it.claims().containsKey(again.number()) -> repeated(it, again);
-                    case ItemsReturned items -> refunds.claim(it, items, now);
+                    case ItemsReturned again
+                    when it.claims().returns().get(again.number()) instanceof Claim first -> repeated(first, again);
+                    case ItemsReturned items -> refunds.follow(it, withClaim(it, items), now);
                     case CaptureAnswered late ->
                         late.answer() instanceof Refused
                                 ? impossible(late, "the payment is already captured")
@@ -177,11 +224,14 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case DeadlinePassed due -> refunds.askAgain(it, now);
                     case Signalled news -> news.isAboutReturns() ? refunds.look(it, now) : ignore();
                     case RetryAsked wish
-                    when PaymentStatus.of(it) == PaymentStatus.REFUND_FAILED -> refunds.retry(it, wish.author(), now);
+                    when it.returns().has(RefundStatus.FAILED) && !it.returns().blocksRefunds() ->
+                        staff.retry(it, wish.sender(), now);
                     case RetryAsked wish -> it.returns().has(RefundStatus.ASKED) ? ignore() : refused(it, wish);
                     case MethodChosen wish -> refused(it, wish);
-                    case RefundAsked wish -> refunds.giveBack(it, wish, now);
-                    case RepaymentRecorded wish when Refunds.canBeRepaid(it) -> refunds.repaid(it, wish.author(), now);
+                    case RefundAsked wish -> staff.giveBack(it, wish, now);
+                    case DecisionMade wish -> staff.decide(it, wish, now);
+                    case RepaymentRecorded wish 
+                    when StaffRefunds.canBeRepaid(it) -> staff.repaid(it, wish.sender(), now);
                     case RepaymentRecorded wish -> it.returns().has(RefundStatus.REPAID) ? ignore() : refused(it, wish);
                 };
             case Unresolved it ->
@@ -196,16 +246,16 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case ItemsReturned items ->
                         switch (it.was()) {
                             case Capturing was -> notCaptured(items);
-                            case Captured was when was.claims().containsKey(items.number()) -> repeated(was, items);
-                            case Captured was ->
-                                Decision.become(
-                                        new Unresolved(was.withClaim(items.number(), items.refund()), it.since()));
+                            case Captured was
+                            when was.claims().returns().get(items.number()) instanceof Claim first ->
+                                repeated(first, items);
+                            case Captured was -> Decision.become(new Unresolved(withClaim(was, items), it.since()));
                         };
                     case CaptureUnknown late -> ignore();
                     case RefundUnknown late -> ignore();
-                    case CallResult certain -> decide(it.was(), certain, now);
+                    case CallResult certain -> transition(it.was(), certain, now);
                     case DeadlinePassed late -> ignore();
-                    case Signalled news -> it.was() instanceof Captured ? decide(it.was(), news, now) : ignore();
+                    case Signalled news -> it.was() instanceof Captured ? transition(it.was(), news, now) : ignore();
                     // Somebody answers for it that the provider still knows the key, or has never done it.
                     case RetryAsked wish ->
                         switch (it.was()) {
@@ -217,16 +267,27 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
         };
     }
 
+    /** Unlike an operator's refund, a return is never rejected for an obstacle, because no caller would try again. */
+    private static Captured withClaim(Captured it, ItemsReturned event) {
+        Money refund = event.refund();
+        return event.unassigned() == null
+                ? it.withInheritedClaim(event.number(), refund, event.items())
+                : it.with(it.claims()
+                        .with(event.number(), new Claim(refund, refund, event.unassigned(), false, event.items())));
+    }
+
     /** Only a restore of order-service can give the number of a return to another one. */
-    private static Decision<Payment, ProviderCall> repeated(Captured it, ItemsReturned again) {
-        Money first = it.claims().get(again.number());
-        return again.refund().equals(first)
+    private static Decision<Payment, ProviderCall> repeated(Claim first, ItemsReturned again) {
+        boolean isSameAmount = again.refund().equals(first.refund());
+        return isSameAmount && first.isFor(again.items())
                 ? ignore()
                 : impossible(
                         again,
-                        ("return %s is already recorded with %s, not %s; check the payment's refunds, and refund by"
-                                        + " amount what is still owed")
-                                .formatted(again.number(), first, again.refund()));
+                        ("return %s is already recorded with %s; check the payment's refunds, and refund by amount what"
+                                        + " is still owed")
+                                .formatted(
+                                        again.number(),
+                                        isSameAmount ? "other units" : first.refund() + ", not " + again.refund()));
     }
 
     /** Only a paid order has returns, so a restore has lost the capture. */
@@ -250,6 +311,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case RepaymentRecorded repaid ->
                         " cannot be marked as repaid: it is %s and owes the customer no failed or cancelled refund"
                                 .formatted(status);
+                    case DecisionMade decision ->
+                        " has nothing to decide: it is %s. Read its `owed` again".formatted(status);
                     case RefundAsked refund ->
                         " cannot be refunded: it is %s, and only a captured payment can be refunded".formatted(status);
                 });

@@ -1,9 +1,11 @@
 package dev.warren.payments.domain;
 
 import dev.warren.events.OrderId;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.events.UserId;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Returns;
+import java.util.List;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +56,19 @@ public sealed interface PaymentInput {
      *
      * @param amount the total of the order
      * @param number the number of the return within its order
-     * @param refund what the units are worth; it may be zero
+     * @param refund what is to go back for the units; it may be zero
+     * @param unassigned the unassigned money that was known when the return was accepted; null if an earlier release
+     *     accepted it
      */
-    record ItemsReturned(OrderId orderId, UserId userId, Money amount, int number, Money refund) implements OrderNews {}
+    record ItemsReturned(
+            OrderId orderId,
+            UserId userId,
+            Money amount,
+            int number,
+            Money refund,
+            List<ReturnedUnits> items,
+            @Nullable Money unassigned)
+            implements OrderNews {}
 
     /** It is time to ask the provider again. */
     record DeadlinePassed(OrderId orderId) implements PaymentInput {}
@@ -67,19 +79,39 @@ public sealed interface PaymentInput {
     /** What somebody wants, who waits for the answer. */
     sealed interface Wish extends PaymentInput {}
 
+    /** An operator's command. A known idempotency key makes it a repeat; otherwise its version is obeyed. */
+    sealed interface StaffCommand extends Wish {
+
+        /** The code that begins the reason of the rejection if the payment is not as the sender saw it. */
+        String CHANGED = "PAYMENT_CHANGED";
+
+        /** The code that begins the reason of the rejection if the command is safe only with a version. */
+        String VERSION_REQUIRED = "VERSION_REQUIRED";
+
+        Sender sender();
+    }
+
     /** Somebody has looked at the provider's books and wants it asked again. */
-    record RetryAsked(OrderId orderId, @Nullable String author) implements Wish {
+    record RetryAsked(OrderId orderId, Sender sender) implements StaffCommand {
         public RetryAsked(OrderId orderId) {
-            this(orderId, null);
+            this(orderId, Sender.UNKNOWN);
         }
     }
 
     /** An operator records that the customer received the money of a failed refund another way. */
-    record RepaymentRecorded(OrderId orderId, @Nullable String author) implements Wish {
+    record RepaymentRecorded(OrderId orderId, Sender sender) implements StaffCommand {
         public RepaymentRecorded(OrderId orderId) {
-            this(orderId, null);
+            this(orderId, Sender.UNKNOWN);
         }
     }
+
+    /**
+     * An operator settles something that is owed.
+     *
+     * @param owed its {@link Owed#id}
+     * @param refund how much of it to pay, which may be zero; the rest is no longer owed
+     */
+    record DecisionMade(OrderId orderId, String owed, Money refund, Sender sender) implements StaffCommand {}
 
     /** The customer has another method, because the last one failed or they did not complete its authentication. */
     record MethodChosen(OrderId orderId, String method) implements Wish {}
@@ -87,37 +119,22 @@ public sealed interface PaymentInput {
     /**
      * @param key under which it is done once
      * @param amount null for all that is left
-     * @param requestId differs between a request and its repetition
-     * @param idempotencyKey the caller's own, from which {@code key} is derived
      * @param expectedRemaining what the caller saw as not yet refunded; null if the refund does not depend on that
-     * @param author the name in the operator's token; null in an unsecured shop
      */
     record RefundAsked(
             OrderId orderId,
             UUID key,
             @Nullable Money amount,
-            UUID requestId,
-            @Nullable String idempotencyKey,
             @Nullable Money expectedRemaining,
-            @Nullable String author)
-            implements Wish {
-
-        /** Begins the reason of the rejection if another amount remains than was expected. */
-        public static final String CHANGED = "the payment has changed";
+            Sender sender)
+            implements StaffCommand {
 
         public RefundAsked(OrderId orderId, UUID key, @Nullable Money amount) {
-            this(orderId, key, amount, key, null, null, null);
+            this(orderId, key, amount, null, Sender.UNKNOWN);
         }
 
         String refundKey(Bill bill) {
             return bill.refundKey() + "-" + key;
-        }
-
-        /** Returns whether an earlier request made the refund, given the payment after this one was accepted. */
-        public boolean isRepeatIn(Payment payment) {
-            RefundRequest first =
-                    payment instanceof Payment.Captured it ? it.requests().get(refundKey(it.bill())) : null;
-            return idempotencyKey != null && (first == null || !first.id().equals(requestId));
         }
     }
 

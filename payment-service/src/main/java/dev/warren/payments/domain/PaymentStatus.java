@@ -10,9 +10,9 @@ import dev.warren.payments.provider.Refund.RefundStatus;
 /**
  * The status of a payment. It begins as CAPTURING, can wait for the customer (AWAITING_CUSTOMER) or a bank (SETTLING),
  * and becomes CAPTURED or DECLINED. It stays SETTLING until the bank responds, even if its order is cancelled. A
- * captured payment shows the first of these that applies: DISPUTED, REFUND_FAILED, REFUNDING (the provider has not
- * answered), REFUND_PENDING (the bank has not), and REFUNDED if nothing remains. An UNRESOLVED payment needs an
- * operator. TOMBSTONE marks an order that was cancelled before it requested a payment.
+ * captured payment shows the first of these that applies: DISPUTED (also for an inquiry), REFUND_FAILED, REFUNDING (the
+ * provider has not answered), REFUND_PENDING (the bank has not), and REFUNDED if nothing remains. An UNRESOLVED payment
+ * needs an operator. TOMBSTONE marks an order that was cancelled before it requested a payment.
  */
 public enum PaymentStatus {
     TOMBSTONE,

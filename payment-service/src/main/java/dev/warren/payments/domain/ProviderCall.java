@@ -3,6 +3,9 @@ package dev.warren.payments.domain;
 import dev.warren.events.OrderId;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.Hold;
+import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.RefundBasis;
 import java.time.Instant;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +46,22 @@ public sealed interface ProviderCall {
         }
     }
 
-    record GiveBack(OrderId orderId, String key, String captureReference, Money amount, Instant validUntil)
-            implements ProviderCall {}
+    /** @param basis null for the refund of a cancellation, which takes whatever remains */
+    record GiveBack(
+            OrderId orderId,
+            String key,
+            String captureReference,
+            Money amount,
+            Instant validUntil,
+            @Nullable RefundBasis basis)
+            implements ProviderCall {
+
+        public Refund sendTo(PaymentProvider provider) {
+            return basis == null
+                    ? provider.refund(key, captureReference, amount)
+                    : provider.refund(key, captureReference, amount, basis);
+        }
+    }
 
     /** @param after when the news came: a look that is under way since before may miss them */
     record Look(OrderId orderId, String captureReference, Instant after) implements ProviderCall {}

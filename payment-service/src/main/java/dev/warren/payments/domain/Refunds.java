@@ -1,5 +1,7 @@
 package dev.warren.payments.domain;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import dev.warren.events.PaymentStep;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.Decision.Decided;
@@ -8,31 +10,26 @@ import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.Payment.Receipt;
 import dev.warren.payments.domain.Payment.Unresolved;
-import dev.warren.payments.domain.PaymentInput.ItemsReturned;
-import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.provider.CaptureAnswer.Adopted;
 import dev.warren.payments.provider.CaptureAnswer.Held;
 import dev.warren.payments.provider.CaptureAnswer.Taken;
+import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.Hold;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.joda.money.Money;
-import org.joda.money.MoneyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of the payment table once the money is taken. Each changes what is wanted or known; {@link #follow} draws the consequences. */
 record Refunds(ProviderTerms terms) {
-    /** They are stored, and shown, with their payment. */
-    private static final int MOST = 50;
-
     /** Marks the key of a refund that replaces failed ones. */
     static final String RETRY = "retry-";
 
@@ -77,98 +74,14 @@ record Refunds(ProviderTerms terms) {
         return follow(it, withoutFailures(it, now).cancelled(), now);
     }
 
-    /** Unlike an operator's refund, a return is never rejected for an obstacle, because no caller would try again. */
-    Decision<Payment, ProviderCall> claim(Captured it, ItemsReturned items, Instant now) {
-        return follow(it, it.withClaim(items.number(), items.refund()), now);
-    }
-
-    Decision<Payment, ProviderCall> giveBack(Captured it, RefundAsked wish, Instant now) {
-        String key = wish.refundKey(it.bill());
-        var earlier = it.returns().refund(key).map(Refund::amount);
-        if (earlier.isPresent()) {
-            boolean wasPartial = it.requests().get(key) instanceof RefundRequest first && first.partial();
-            return (wish.amount() == null ? !wasPartial : wish.amount().equals(earlier.get()))
-                    ? Decision.ignore()
-                    : Decision.reject(
-                            "the idempotency key was already used for a refund of %s; use a new key for a new refund"
-                                    .formatted(earlier.get()));
-        }
-        Money remaining = MoneyUtils.max(it.left(), Money.zero(it.left().getCurrencyUnit()));
-        if (wish.expectedRemaining() != null && !wish.expectedRemaining().equals(remaining)) {
-            return Decision.reject("%s: %s remains, not %s. Read it again before you refund"
-                    .formatted(RefundAsked.CHANGED, remaining, wish.expectedRemaining()));
-        }
-        Money amount = Objects.requireNonNullElse(wish.amount(), it.left());
-        String obstacle = obstacle(it, amount);
-        if (obstacle != null) {
-            return Decision.reject("%s of order %s cannot be refunded: %s".formatted(amount, it.orderId(), obstacle));
-        }
-        Captured next = asked(it, key, amount, now).withAuthor(key, wish.author());
-        if (wish.idempotencyKey() != null) {
-            next = next.with(
-                    key, new RefundRequest(wish.requestId(), wish.idempotencyKey(), amount.isLessThan(it.left())));
-        }
-        return follow(it, next, now);
-    }
-
-    private static @Nullable String obstacle(Captured it, Money amount) {
-        if (it.returns().hasOpenDispute()) {
-            return "the payment is disputed, so the customer could be repaid twice; respond to the dispute"
-                    + " at the payment provider";
-        }
-        if (it.returns().has(RefundStatus.FAILED)) {
-            return "an earlier refund has failed; retry the payment first, or mark it as repaid";
-        }
-        if (!it.left().isPositive()) {
-            return "nothing remains of the payment, because all of it has gone back or is being refunded";
-        }
-        if (!amount.isSameCurrency(it.left()) || !amount.isPositive() || amount.isGreaterThan(it.left())) {
-            return "the refund must be positive, in the payment's currency, and at most the %s not yet refunded"
-                    .formatted(it.left());
-        }
-        return it.returns().refunds().size() >= MOST
-                ? "the payment already has %s refunds, which is the limit; cancel the order to refund the rest"
-                        .formatted(MOST)
-                : null;
-    }
-
-    /** A new refund: the key of one that has failed stays failed. */
-    Decision<Payment, ProviderCall> retry(Captured it, @Nullable String author, Instant now) {
-        Money failed = Money.total(it.returns().refunds(RefundStatus.FAILED).stream()
-                .map(Refund::amount)
-                .toList());
-        Captured next = withoutFailures(it, now);
-        if (it.isCancelled() && it.withheld().isZero()) {
-            return follow(it, next.withAuthor(cancellationKey(it), author), now);
-        }
-        String key = nextKey(it, RETRY);
-        return follow(
-                it,
-                asked(next, key, Collections.min(List.of(failed, it.left())), now)
-                        .withAuthor(key, author),
-                now);
-    }
-
-    static boolean canBeRepaid(Captured it) {
-        return it.returns().has(RefundStatus.FAILED)
-                || it.withheld().isPositive() && PaymentStatus.of(it) == PaymentStatus.CAPTURED;
-    }
-
-    Decision<Payment, ProviderCall> repaid(Captured it, @Nullable String author, Instant now) {
-        if (it.returns().has(RefundStatus.FAILED)) {
-            return follow(
-                    it, marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPAID, now), now);
-        }
-        var refund = new Refund(nextKey(it, "repaid-"), it.left(), RefundStatus.REPAID, null);
-        return follow(it, it.with(Returns.of(refund), now).withAuthor(refund.key(), author), now);
-    }
-
     Decision<Payment, ProviderCall> learn(Captured it, Returns news, Instant now) {
         Captured known = it.with(keepingRetriesOwed(it, news), now);
-        // Whoever makes a failed refund again at the provider has made up for it.
+        // A failed refund that is made again at the provider is paid. If one reading shows both for the first time, the
+        // other refund may be older than the failure, so an operator decides.
         for (Refund made : news.refunds()) {
             if (made.counts() && it.returns().refund(made.key()).isEmpty()) {
                 var failed = known.returns().refunds(RefundStatus.FAILED).stream()
+                        .filter(it.returns().refunds(RefundStatus.FAILED)::contains)
                         .filter(earlier -> earlier.amount().equals(made.amount()))
                         .limit(1);
                 known = marking(known, failed, RefundStatus.REPLACED, now);
@@ -195,17 +108,15 @@ record Refunds(ProviderTerms terms) {
         return new Returns(refunds, news.disputes());
     }
 
-    private Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {
+    Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {
         Captured it = known.left().isPositive() ? known : withoutFailures(known, now);
-        if (!it.returns().has(RefundStatus.FAILED) && !it.returns().hasOpenDispute()) {
-            it = withOwedRefunds(it, now);
-        }
+        it = it.with(new Returns(new Debts(it, false).due(), List.of()), now);
         var said = new ArrayList<PublishedEvent>();
         for (PaymentStep step : RefundEvents.between(before, known)) {
             it = it.published(it.receipt(), it.sequence() + 1);
             said.add(new PublishedEvent(step, it.sequence(), now));
         }
-        if (it.isCancelled() && it.receipt().refund() == null && PaymentStatus.of(it) == PaymentStatus.REFUNDED) {
+        if (it.isCancelled() && it.receipt().refund() == null && isAllReturned(it)) {
             var answer = new Answer(it.sequence() + 1, now);
             it = it.published(finalReceipt(it, answer), answer.sequence());
             said.add(new PublishedEvent(it.event(), it.sequence(), now));
@@ -214,13 +125,11 @@ record Refunds(ProviderTerms terms) {
         return Decided.of(next.state(), said, next.effects());
     }
 
-    /** A cancellation refunds all that remains, which includes what the returns are still owed. */
-    private static Captured withOwedRefunds(Captured it, Instant now) {
-        if (!it.isCancelled()) {
-            return it.with(new Returns(Claims.due(it), List.of()), now);
-        }
-        Money owed = it.left().minus(it.withheld());
-        return owed.isPositive() ? asked(it, cancellationKey(it), owed, now) : it;
+    /** An inquiry can stay open for months after the refund, and the order does not wait for it. */
+    private static boolean isAllReturned(Captured it) {
+        return !it.left().isPositive()
+                && !it.returns().blocksRefunds()
+                && Stream.of(RefundStatus.ASKED, RefundStatus.PENDING).noneMatch(it.returns()::has);
     }
 
     private Decided<Payment, ProviderCall> carryOn(Captured before, Captured it, Instant now) {
@@ -241,10 +150,7 @@ record Refunds(ProviderTerms terms) {
         String capture = it.receipt().capture();
         Money chargedBack = it.returns().chargedBack(it.bill().amount());
         if (chargedBack.isPositive()) {
-            var lost = it.returns().disputes().stream()
-                    .filter(dispute -> dispute.outcome() == PaymentStep.Outcome.LOST)
-                    .toList();
-            return new Receipt(capture, lost.getLast().reference(), answer, chargedBack);
+            return new Receipt(capture, it.returns().lostDisputes().getLast().reference(), answer, chargedBack);
         }
         var refunds = it.returns().refunds(RefundStatus.SUCCEEDED);
         String reference = refunds.isEmpty()
@@ -253,24 +159,24 @@ record Refunds(ProviderTerms terms) {
         return new Receipt(capture, reference, answer, null);
     }
 
-    private static Captured asked(Captured it, String key, Money amount, Instant now) {
+    static Captured asked(Captured it, String key, Money amount, Instant now) {
         return it.with(Returns.of(new Refund(key, amount, RefundStatus.ASKED, null)), now);
     }
 
-    private static String cancellationKey(Captured it) {
+    static String cancellationKey(Captured it) {
         String first = it.bill().refundKey();
         return it.returns().refund(first).isEmpty() ? first : nextKey(it, "");
     }
 
-    private static String nextKey(Captured it, String kind) {
+    static String nextKey(Captured it, String kind) {
         return it.bill().refundKey() + "-" + kind + (it.returns().refunds().size() + 1);
     }
 
-    private static Captured withoutFailures(Captured it, Instant now) {
+    static Captured withoutFailures(Captured it, Instant now) {
         return marking(it, it.returns().refunds(RefundStatus.FAILED).stream(), RefundStatus.REPLACED, now);
     }
 
-    private static Captured marking(Captured it, Stream<Refund> refunds, RefundStatus status, Instant now) {
+    static Captured marking(Captured it, Stream<Refund> refunds, RefundStatus status, Instant now) {
         return it.with(new Returns(refunds.map(refund -> refund.with(status)).toList(), List.of()), now);
     }
 
@@ -305,11 +211,26 @@ record Refunds(ProviderTerms terms) {
         String capture = it.receipt().capture();
         var calls = it.returns().refunds(RefundStatus.ASKED).stream()
                 .<ProviderCall>map(refund -> new ProviderCall.GiveBack(
-                        it.orderId(), refund.key(), capture, refund.amount(), asking.validUntil(terms)))
+                        it.orderId(), refund.key(), capture, refund.amount(), asking.validUntil(terms), basis(it, refund)))
                 .toList();
         return Decided.of(
                 it.asking(asking),
                 List.of(),
                 calls.isEmpty() ? List.of(new ProviderCall.Look(it.orderId(), capture, asking.since())) : calls);
+    }
+
+    /** Refunds are listed in the order in which the payment learned of them, so a repeated call has the same basis. */
+    private static @Nullable RefundBasis basis(Captured it, Refund refund) {
+        if (it.bill().isOfCancellation(refund)) {
+            return null;
+        }
+        Claim claim = it.claims().returnOf(refund).map(it.claims().returns()::get).orElse(null);
+        boolean isOvertaken = claim != null && it.unassigned().isGreaterThan(claim.unassigned());
+        Stream<String> refunds =
+                it.returns().refunds().stream().map(Refund::key).takeWhile(key -> !key.equals(refund.key()));
+        Stream<String> chargebacks =
+                isOvertaken ? Stream.empty() : it.returns().lostDisputes().stream().map(Dispute::reference);
+        return new RefundBasis(
+                Stream.concat(refunds, chargebacks).collect(toUnmodifiableSet()), claim == null ? null : claim.units());
     }
 }

@@ -1,6 +1,5 @@
 package dev.warren.payments.domain;
 
-import dev.warren.events.OrderId;
 import dev.warren.payments.provider.Returns;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,7 +24,7 @@ public record ReturnKey(int number, int attempt) {
     }
 
     /** Returns 0 if the return has no refund. The attempts can have gaps, because a restore can lose withdrawn ones. */
-    static int lastAttempt(Returns returns, int number) {
+    private static int lastAttempt(Returns returns, int number) {
         return returns.refunds().stream()
                 .flatMap(it -> parse(it.key()).stream())
                 .filter(it -> it.number == number)
@@ -39,7 +38,8 @@ public record ReturnKey(int number, int attempt) {
         return lastAttempt(returns, number) > attempt;
     }
 
-    String format(OrderId order) {
-        return Bill.refundKey(order) + "-return-" + number + "-" + attempt;
+    /** Returns the key for the next refund of a return. */
+    static String next(Payment.Captured payment, int number) {
+        return payment.bill().refundKey() + "-return-" + number + "-" + (lastAttempt(payment.returns(), number) + 1);
     }
 }

@@ -13,13 +13,13 @@ final class Withholding {
 
     /** @param refunds oldest first; each one that an operator issues pays out what was withheld before it */
     static Money of(Bill bill, List<Refund> refunds) {
-        Money zero = Money.zero(bill.amount().getCurrencyUnit());
+        Money zero = bill.zero();
         Money withheld = zero;
         for (int i = 0; i < refunds.size(); i++) {
             Refund refund = refunds.get(i);
             if (bill.isOfCancellation(refund)) {
                 withheld = refund.status() == RefundStatus.CANCELLED ? withheld.plus(refund.amount()) : withheld;
-            } else if (isOwed(refund) && !isReplacement(bill, refund, refunds.subList(0, i))) {
+            } else if (isOwed(refund) && !bill.isReplacement(refund, refunds.subList(0, i))) {
                 withheld = MoneyUtils.max(zero, withheld.minus(refund.amount()));
             }
         }
@@ -29,14 +29,5 @@ final class Withholding {
     /** A refund that fails is still owed. */
     private static boolean isOwed(Refund refund) {
         return refund.status() != RefundStatus.CANCELLED && refund.status() != RefundStatus.WITHDRAWN;
-    }
-
-    /** The replacement of a failed refund, by a retry or at the provider, pays only what that refund owed. */
-    private static boolean isReplacement(Bill bill, Refund refund, List<Refund> earlier) {
-        return refund.key().startsWith(bill.refundKey())
-                ? bill.isRetry(refund)
-                : earlier.stream()
-                        .anyMatch(it -> it.status() == RefundStatus.REPLACED
-                                && it.amount().equals(refund.amount()));
     }
 }

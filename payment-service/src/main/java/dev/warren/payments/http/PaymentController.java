@@ -2,7 +2,6 @@ package dev.warren.payments.http;
 
 import dev.warren.edge.caching.Conditional;
 import dev.warren.edge.caching.UnlessKnown;
-import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Days;
 import dev.warren.edge.paging.Page;
@@ -16,18 +15,16 @@ import dev.warren.events.OrderId;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
 import dev.warren.messaging.Commands;
-import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.UnavailableException;
-import dev.warren.payments.ProviderCalls;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
+import dev.warren.payments.domain.PaymentInput.DecisionMade;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
-import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
-import dev.warren.payments.domain.PaymentStatus;
-import dev.warren.payments.domain.ProviderCall;
+import dev.warren.payments.domain.Repeats;
+import dev.warren.payments.domain.Sender;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderChoice;
@@ -56,55 +53,39 @@ import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads, retries and refunds payments. */
 @Controller("/payments")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
 class PaymentController {
-    private static final Logger log = LoggerFactory.getLogger(PaymentController.class);
-    private static final Set<PaymentStatus> REFUNDABLE = Set.of(
-            PaymentStatus.CAPTURED,
-            PaymentStatus.REFUND_PENDING,
-            PaymentStatus.REFUNDED,
-            PaymentStatus.REFUND_FAILED,
-            PaymentStatus.DISPUTED);
 
     private final PaymentProvider provider;
     private final Provider chosen;
-    private final ProviderCalls calls;
-    private final Clock clock;
-
     private final Payments payments;
     private final Commands<PaymentInput, Payment> commands;
+    private final StaffCommands staff;
 
     PaymentController(
             Payments payments,
             Commands<PaymentInput, Payment> commands,
             PaymentProvider provider,
             ProviderChoice choice,
-            Clock clock) {
-        this.calls = new ProviderCalls(provider, clock);
-        this.clock = clock;
+            StaffCommands staff) {
         this.provider = provider;
         this.chosen = choice.orSimulated();
         this.payments = payments;
         this.commands = commands;
+        this.staff = staff;
     }
 
     /** Returns a payment. */
@@ -125,41 +106,21 @@ class PaymentController {
                         "the payment provider did not return the authentication URL", Duration.ofSeconds(2), e);
             }
         }
-        return Conditional.answer(http, payment.version(), payment);
+        return Conditional.answer(http, payment.tag(), payment);
     }
 
     private static PaymentSummary visible(PaymentSummary payment, Caller caller) {
         return caller.isStaff() ? payment : payment.withoutAuthors();
     }
 
-    /**
-     * Submits a command about refunds after taking over the provider's records, of which a webhook may still be on its
-     * way. If the provider is unavailable, the command is still safe: the provider is read again before each refund.
-     */
-    private CompletionStage<Payment> submitAfterReading(PaymentSummary payment, PaymentInput.Wish command) {
-        String capture = payment.captureReference();
-        if (capture != null
-                && REFUNDABLE.contains(payment.status())
-                && calls.perform(new ProviderCall.Look(command.orderId(), capture, clock.instant()))
-                        instanceof RefundAnswered news) {
-            return commands.submit(news).thenCompose(read -> commands.submit(command));
-        }
-        return commands.submit(command);
-    }
-
-    /** Logs the author once the command is accepted. */
-    private CompletionStage<Payment> submitForStaff(
-            Caller caller, String action, PaymentSummary payment, PaymentInput.Wish command) {
-        return submitAfterReading(payment, command).thenApply(changed -> {
-            log.info("Staff action by {}: {} for order {}", caller.name(), action, command.orderId());
-            return changed;
-        });
-    }
-
     private PaymentSummary payment(String id, Caller caller) throws SQLException {
         return payments.find(Ids.parse("id", id), caller.only())
                 .orElseThrow(() -> ProblemException.notFound("payment", id));
     }
+
+    /** @param expectedVersion the payment's {@code version} as you read it. If it has another one, nothing changes */
+    @Introspected
+    record PaymentVersion(@Nullable Long expectedVersion) {}
 
     /**
      * Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is
@@ -169,45 +130,106 @@ class PaymentController {
      * first one, which the log shows as {@code outcome unknown}. If the reason is EARLIER_PAYMENT_RETURNED or
      * EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout
      * if nothing remains of that payment. For REFUND_FAILED, one new refund replaces all failed ones. If a dispute
-     * prevents it, it fails too, so retry once the dispute is won.
+     * prevents it, it fails too, so retry once the dispute is won. Stripe cannot refund some payments, such as a Boleto
+     * or a SEPA debit after 180 days. Pay those another way, and record that with {@code repaid}.
      */
     @Post("/{id}/retry")
     @Consumes(MediaType.ALL)
     @Secured(Roles.OPERATOR)
+    @Idempotent
     @ApiResponse(
             responseCode = "202",
             description = "The retry is accepted. Poll the URL in the Location header for the result.",
             headers = @Header(name = "Location"))
-    @ApiResponse(responseCode = "409", description = "The payment is not UNRESOLVED or REFUND_FAILED.")
-    CompletionStage<HttpResponse<?>> retryPayment(String id, Caller caller) throws SQLException {
-        var payment = payment(id, caller);
-        return submitForStaff(
-                        caller,
-                        "a retry of the payment",
-                        payment,
-                        new RetryAsked(new OrderId(payment.orderId()), caller.author()))
-                .thenApply(asked -> HttpResponse.accepted(URI.create("/payments/" + id)));
+    @ApiResponse(
+            responseCode = "409",
+            description = "The payment is not UNRESOLVED and has no failed refund, or has another version"
+                    + " (`PAYMENT_CHANGED`). The retry needs a version if other money has gone back that may have paid"
+                    + " for the failed refund (`VERSION_REQUIRED`).")
+    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
+    CompletionStage<HttpResponse<?>> retryPayment(
+            HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
+        Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
+        PaymentSummary payment = payment(id, caller);
+        var command = new RetryAsked(new OrderId(payment.orderId()), sender);
+        return staff.submit(caller, "a retry of the payment", payment, command)
+                .thenApply(it -> HttpResponse.accepted(URI.create("/payments/" + id))
+                        .headers(headers -> it.getHeaders().forEachValue(headers::add)));
     }
 
     /**
      * Records that the customer received the money of the failed refunds another way, such as by bank transfer. This
-     * also applies to the refund of a cancelled order that the shop cancelled at the provider. No money moves.
+     * also applies to what a cancelled order is owed, if that has the action {@code REPAID}. No money moves.
      */
     @Post("/{id}/repaid")
     @Consumes(MediaType.ALL)
     @Secured(Roles.OPERATOR)
+    @Idempotent
     @ApiResponse(responseCode = "202", description = "The repayment is recorded.", useReturnTypeSchema = true)
-    @ApiResponse(responseCode = "409", description = "The payment owes the customer no failed or cancelled refund.")
-    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(String id, Caller caller) throws SQLException {
-        var payment = payment(id, caller);
-        return accepted(
-                caller,
-                payment,
-                submitForStaff(
-                        caller,
-                        "a repayment",
-                        payment,
-                        new RepaymentRecorded(new OrderId(payment.orderId()), caller.author())));
+    @ApiResponse(
+            responseCode = "409",
+            description = "The payment owes the customer no failed or cancelled refund, or has another version"
+                    + " (`PAYMENT_CHANGED`).")
+    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
+    CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(
+            HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
+        Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
+        PaymentSummary payment = payment(id, caller);
+        return staff.submit(caller, "a repayment", payment, new RepaymentRecorded(new OrderId(payment.orderId()), sender));
+    }
+
+    /**
+     * @param owed the {@code id} of an item of the payment's {@code owed} that has the action {@code DECIDE}
+     * @param refund how much of the item to pay, from zero to its amount
+     * @param expectedVersion the payment's {@code version} as you read it; required unless you send {@code If-Match}
+     */
+    @Introspected
+    record NewDecision(
+            @NotNull(message = "must be present")
+            @Pattern(regexp = "[A-Za-z0-9_-]{1,128}", message = "must be the id of an item of the payment's owed")
+            String owed,
+
+            @NotNull(message = "must be present") Money refund,
+            @Nullable Long expectedVersion) {}
+
+    /**
+     * Settles money that the payment owes, but that may have gone back already in another way. The refund is sent, and
+     * the rest of the item is no longer owed. A refund of zero closes the item without paying.
+     */
+    @Post("/{id}/decisions")
+    @Secured(Roles.OPERATOR)
+    @Idempotent
+    @ApiResponse(
+            responseCode = "202",
+            description = "The decision is recorded, and its refund will be requested.",
+            headers = @Header(name = "Idempotent-Replayed"),
+            useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "409",
+            description = "The item needs no decision now, the refund exceeds it, or the payment has another version"
+                    + " (`PAYMENT_CHANGED`).")
+    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
+    CompletionStage<HttpResponse<PaymentSummary>> decideOnOwedMoney(
+            HttpRequest<?> http, String id, @Body @Valid NewDecision body, Caller caller) throws SQLException {
+        requireSupported("refund", body.refund());
+        Sender sender = StaffCommands.sender(http, caller, body.expectedVersion());
+        if (!sender.version().isStated()) {
+            throw new ProblemException(
+                            HttpStatus.BAD_REQUEST,
+                            Codes.MISSING_FIELD,
+                            "expectedVersion must be present, because more money may have gone back since you read the"
+                                    + " payment. Send the payment's version")
+                    .at("expectedVersion", null);
+        }
+        PaymentSummary payment = payment(id, caller);
+        var command = new DecisionMade(new OrderId(payment.orderId()), body.owed(), body.refund(), sender);
+        return staff.submit(caller, "a decision to refund %s for %s".formatted(body.refund(), body.owed()), payment, command);
+    }
+
+    private void requireSupported(String field, @Nullable Money amount) {
+        Optional.ofNullable(amount).flatMap(chosen::refuses).ifPresent(rule -> {
+            throw ProblemException.invalid(field, null, rule);
+        });
     }
 
     /** @param paymentMethod the provider's token for the payment method */
@@ -232,24 +254,27 @@ class PaymentController {
             throws SQLException {
         ProblemException.requireNoCardNumber("paymentMethod", body.paymentMethod());
         var payment = payment(id, caller);
-        return accepted(
-                caller,
-                payment,
-                commands.submit(new MethodChosen(new OrderId(payment.orderId()), body.paymentMethod())));
+        return commands.submit(new MethodChosen(new OrderId(payment.orderId()), body.paymentMethod()))
+                .thenApply(after ->
+                        HttpResponse.accepted().body(visible(PaymentSummary.of(after, payment.capturedAt()), caller)));
     }
 
     /**
      * @param amount the amount to refund, which needs an {@code Idempotency-Key}; if omitted, the whole remaining amount
      * @param expectedRemaining the amount that you saw as not yet refunded. If another amount remains, nothing is refunded
+     * @param expectedVersion the payment's {@code version} as you read it. If it has another one, nothing is refunded
      */
     @Introspected
-    record NewRefund(@Nullable Money amount, @Nullable Money expectedRemaining) {}
+    record NewRefund(
+            @Nullable Money amount,
+            @Nullable Money expectedRemaining,
+            @Nullable Long expectedVersion) {}
 
     /**
-     * Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is
-     * not cancelled, but it cannot be fulfilled while nothing remains of its payment. The key of a partial refund
-     * cannot be used again without its amount. While the payment is UNRESOLVED, even a repeated request returns 409.
-     * Once a payment has 50 refunds of any status, only returns and the order's cancellation refund more.
+     * Refunds all or part of a payment without naming units. Requests with the same idempotency key create at most one
+     * refund. The order is not cancelled, but it is held while such refunds cover its open units, and each later return
+     * must state its refund. The key of a partial refund cannot be used again without its amount. Once a payment has 50
+     * refunds besides those of returns, this request can only refund all that remains.
      */
     @Post("/{id}/refunds")
     @Secured(Roles.OPERATOR)
@@ -263,13 +288,13 @@ class PaymentController {
             responseCode = "409",
             description =
                     "The amount exceeds what remains, the payment cannot be refunded in its current status"
-                            + " (for example, it is disputed), the idempotency key was used for a different amount, or another amount remains than `expectedRemaining` (`PAYMENT_CHANGED`).")
+                            + " (for example, it is disputed), the idempotency key was used for a different amount, or the payment has another version or remaining amount than expected (`PAYMENT_CHANGED`).")
+    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<PaymentSummary>> refundPayment(
             HttpRequest<?> http, String id, @Body NewRefund body, Caller caller) throws SQLException {
-        Optional.ofNullable(body.amount()).flatMap(chosen::refuses).ifPresent(rule -> {
-            throw ProblemException.invalid("amount", null, rule);
-        });
-        String key = IdempotencyKeys.of(http);
+        requireSupported("amount", body.amount());
+        Sender sender = StaffCommands.sender(http, caller, body.expectedVersion());
+        String key = sender.idempotencyKey();
         if (key == null && body.amount() != null) {
             throw new ProblemException(
                             HttpStatus.BAD_REQUEST,
@@ -277,48 +302,21 @@ class PaymentController {
                             "Idempotency-Key must be present for a refund with an amount, so that repeating the request does not refund twice. Choose one key for each refund, and send the same key whenever you repeat its request")
                     .at("Idempotency-Key", null);
         }
-        UUID once = key == null ? UUID.randomUUID() : UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
+        UUID once = key == null ? UUID.randomUUID() : Repeats.hash(key);
         var payment = payment(id, caller);
         String refund = "a refund of %s (request %s)"
                 .formatted(body.amount() == null ? "the remaining amount" : body.amount(), once);
-        var command = new RefundAsked(
-                new OrderId(payment.orderId()),
-                once,
-                body.amount(),
-                UUID.randomUUID(),
-                key,
-                body.expectedRemaining(),
-                caller.author());
-        return submitForStaff(caller, refund, payment, command)
-                .exceptionallyCompose(PaymentController::withCode)
-                .thenApply(after -> {
-                    var response = HttpResponse.<PaymentSummary>accepted()
-                            .body(PaymentSummary.of(after, payment.capturedAt()));
-                    return command.isRepeatIn(after) ? response.header("Idempotent-Replayed", "true") : response;
-                });
-    }
-
-    private static CompletionStage<Payment> withCode(Throwable failure) {
-        return CompletableFuture.failedStage(
-                failure.getCause() instanceof NonRetryableException it
-                                && it.getMessage() instanceof String reason
-                                && reason.startsWith(RefundAsked.CHANGED)
-                        ? new ProblemException(HttpStatus.CONFLICT, "PAYMENT_CHANGED", reason)
-                        : failure);
-    }
-
-    private static CompletionStage<HttpResponse<PaymentSummary>> accepted(
-            Caller caller, PaymentSummary before, CompletionStage<Payment> result) {
-        return result.thenApply(after ->
-                HttpResponse.accepted().body(visible(PaymentSummary.of(after, before.capturedAt()), caller)));
+        var command =
+                new RefundAsked(new OrderId(payment.orderId()), once, body.amount(), body.expectedRemaining(), sender);
+        return staff.submit(caller, refund, payment, command);
     }
 
     /**
      * Lists the payments that the caller may see, or the payment of one order. An order has no payment until it
      * requests one.
      *
-     * @param needsSomebody only payments that need an operator: UNRESOLVED, REFUND_FAILED or DISPUTED. Ignored if
-     *     {@code orderId} is given
+     * @param needsSomebody only payments that need an operator: they are UNRESOLVED or DISPUTED, or their {@code owed}
+     *     is not empty. Ignored if {@code orderId} is given
      * @param userId only this user's payments
      * @param from only payments that were captured on this day or later, the latest capture first
      * @param to only payments that were captured on this day or earlier, the latest capture first

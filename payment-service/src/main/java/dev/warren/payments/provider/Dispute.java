@@ -7,12 +7,13 @@ import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dispute (chargeback) that the customer opened with their bank.
+ * A chargeback or an inquiry that the customer opened with their bank.
  *
  * @param until the deadline for responding to the dispute at the payment provider
  * @param outcome how the dispute ended; null while it is open
  * @param status the provider's name for the state of the dispute, such as {@code under_review}; null if it is unknown
  * @param readAt when the dispute was last read from the provider; null if that is unknown
+ * @param refundable whether the provider still accepts refunds of the payment, as it does during an inquiry
  */
 @Introspected
 public record Dispute(
@@ -21,10 +22,21 @@ public record Dispute(
         Instant until,
         PaymentStep.@Nullable Outcome outcome,
         @Nullable String status,
-        @Nullable Instant readAt) {
+        @Nullable Instant readAt,
+        boolean refundable) {
+
+    public Dispute(
+            String reference,
+            Money amount,
+            Instant until,
+            PaymentStep.@Nullable Outcome outcome,
+            @Nullable String status,
+            @Nullable Instant readAt) {
+        this(reference, amount, until, outcome, status, readAt, false);
+    }
 
     public Dispute withReadAt(@Nullable Instant time) {
-        return new Dispute(reference, amount, until, outcome, status, time);
+        return new Dispute(reference, amount, until, outcome, status, time, refundable);
     }
 
     /** Whether the events about the two would be equal. */

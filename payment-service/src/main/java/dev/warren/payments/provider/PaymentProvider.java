@@ -2,6 +2,7 @@ package dev.warren.payments.provider;
 
 import java.util.Optional;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A payment provider. Each method blocks until the provider has answered or the adapter's own time-out has passed, and throws {@link
@@ -37,10 +38,27 @@ public interface PaymentProvider {
     Optional<NextAction> authentication(String reference);
 
     /**
-     * Gives back so much of a capture, once for each key. The result is {@code WITHDRAWN} if {@link #look} shows an
-     * open dispute, or other refunds that leave less than the amount.
+     * Gives back so much of a capture, once for each key. The result is {@code WITHDRAWN} if {@link #look} shows a
+     * dispute that blocks refunds, or other refunds that leave less than the amount.
      */
     Refund refund(String key, String captureReference, Money amount);
+
+    /**
+     * Like {@link #refund(String, String, Money)}, but also {@code WITHDRAWN} if the basis is outdated. Override it to
+     * store the basis's units with the refund, by which a return is recognized after a restore.
+     */
+    default Refund refund(String key, String captureReference, Money amount, RefundBasis basis) {
+        Returns known = look(captureReference);
+        return known.refund(key)
+                .orElseGet(() -> basis.isOutdatedBy(known)
+                        ? new Refund(key, amount, Refund.RefundStatus.WITHDRAWN, null)
+                        : refund(key, captureReference, amount));
+    }
+
+    /** Returns the mode of the payments that are captured now, or null if the provider has no modes. */
+    default @Nullable Mode mode() {
+        return null;
+    }
 
     /** What has become of a capture, also behind our back. Changes nothing. */
     Returns look(String captureReference);

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.joda.money.MoneyUtils;
@@ -34,12 +33,18 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
     public Returns with(Returns news) {
         var byKey = new LinkedHashMap<String, Refund>();
         Stream.concat(refunds.stream(), news.refunds.stream())
-                .forEach(it -> byKey.merge(it.key(), it, BinaryOperator.maxBy(LATER_REFUND)));
+                .forEach(it -> byKey.merge(it.key(), it, Returns::later));
         var byReference = new LinkedHashMap<String, Dispute>();
         Stream.concat(disputes.stream(), news.disputes.stream())
                 .forEach(it -> byReference.merge(
                         it.reference(), it, (known, next) -> LATER_DISPUTE.compare(known, next) > 0 ? known : next));
         return new Returns(List.copyOf(byKey.values()), List.copyOf(byReference.values()));
+    }
+
+    /** The reason for which a refund is pending changes in either direction. It is polled, so a stale one is corrected. */
+    private static Refund later(Refund known, Refund next) {
+        int order = LATER_REFUND.compare(known, next);
+        return order < 0 || order == 0 && next.status() == RefundStatus.PENDING ? next : known;
     }
 
     /** The same, as read from the provider at that time. */
@@ -64,6 +69,17 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
         return disputes.stream().anyMatch(it -> it.outcome() == null);
     }
 
+    /** Returns whether the provider refuses refunds until a dispute has ended. */
+    public boolean blocksRefunds() {
+        return disputes.stream().anyMatch(it -> it.outcome() == null && !it.refundable());
+    }
+
+    public List<Dispute> lostDisputes() {
+        return disputes.stream()
+                .filter(it -> it.outcome() == PaymentStep.Outcome.LOST)
+                .toList();
+    }
+
     /** Returns what lost disputes have taken of a capture, as far as refunds have not given it back. */
     public Money chargedBack(Money captured) {
         Money zero = Money.zero(captured.getCurrencyUnit());
@@ -77,8 +93,7 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
                         .filter(Refund::counts)
                         .map(Refund::amount)
                         .toList())
-                .minus(disputes.stream()
-                        .filter(it -> it.outcome() == PaymentStep.Outcome.LOST)
+                .minus(lostDisputes().stream()
                         .map(it -> it.amount().isSameCurrency(captured) ? it.amount() : captured)
                         .toList());
     }

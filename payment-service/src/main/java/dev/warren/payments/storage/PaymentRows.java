@@ -12,6 +12,8 @@ import dev.warren.messaging.database.Table.Column;
 import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;
 import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Claims;
+import dev.warren.payments.domain.Owed;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Active;
 import dev.warren.payments.domain.Payment.Billed;
@@ -23,6 +25,7 @@ import dev.warren.payments.domain.Payment.Tombstone;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.Hold;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.sql.SQLException;
 import java.util.function.Function;
@@ -50,6 +53,8 @@ final class PaymentRows {
                     ofBill("checkout_hash", "text", Bill::checkoutHash),
                     ofBill("order_reference", "text", Bill::reference),
                     ofBill("locale", "text", Bill::locale),
+                    ofBill("mode", "text", Bill::mode),
+                    column("version", "bigint", it -> it instanceof Billed billed ? billed.version() : 0),
                     column("status", "text", PaymentStatus::of),
                     column("reason", "text", PaymentRows::reason),
                     column("updated_at", "timestamptz", Payment::since),
@@ -60,9 +65,13 @@ final class PaymentRows {
                     column("capture_reference", "text", PaymentRows::captureReference),
                     column("refund_reference", "text", PaymentRows::refundReference),
                     column("details", "text", PaymentRows::details),
-                    ofCaptured("refund_requests", it -> RefundRequests.write(it.requests())),
-                    ofCaptured("refund_authors", it -> RefundRequests.write(it.authors())),
-                    ofCaptured("return_claims", it -> RefundRequests.writeClaims(it.claims())),
+                    ofCaptured("refund_requests", it -> JsonColumns.write(it.requests())),
+                    ofCaptured("refund_authors", it -> JsonColumns.write(it.authors())),
+                    ofCaptured("return_claims", ClaimColumns::amounts),
+                    ofCaptured("return_details", ClaimColumns::details),
+                    ofCaptured("refund_decisions", ClaimColumns::decisions),
+                    column("is_cancellation_inherited", "boolean", PaymentRows::isCancellationInherited),
+                    column("needs_operator", "boolean", Owed::needsOperator),
                     ofCaptured("paid_with", Captured::paidWith),
                     of("charged_back_minor", "bigint", PaymentRows::chargedBack, Money::getAmountMinorLong),
                     column("is_abandoned", "boolean", it -> it instanceof Declined declined && declined.isAbandoned()),
@@ -128,7 +137,7 @@ final class PaymentRows {
                 new Receipt(row.text("capture_reference"), row.text("refund_reference"), answer(row), chargedBack);
         var status = row.constant(PaymentStatus.class, "status");
         var details = Details.read(row.text("details"), Details.OfCaptured.usual(bill, receipt, status));
-        return new Captured(
+        var payment = new Captured(
                 bill,
                 receipt,
                 details.returns(),
@@ -136,10 +145,11 @@ final class PaymentRows {
                 details.sequence(),
                 row.time("deadline") == null ? null : asking(row),
                 row.time(status == PaymentStatus.UNRESOLVED ? "asking_since" : "updated_at"),
-                RefundRequests.read(row),
-                RefundRequests.authors(row),
-                RefundRequests.claims(row, bill.amount().getCurrencyUnit()),
+                JsonColumns.requests(row),
+                JsonColumns.authors(row),
+                Claims.NONE,
                 row.text("paid_with"));
+        return ClaimColumns.read(row, payment);
     }
 
     private static Bill bill(Row row) throws SQLException {
@@ -153,7 +163,9 @@ final class PaymentRows {
                 row.text("return_url"),
                 row.text("checkout_hash"),
                 row.text("order_reference"),
-                row.text("locale"));
+                row.text("locale"),
+                row.text("mode") == null ? null : row.constant(Mode.class, "mode"),
+                row.number("version"));
     }
 
     private static Asking asking(Row row) throws SQLException {
@@ -182,6 +194,12 @@ final class PaymentRows {
 
     private static boolean isCancelled(Payment payment) {
         return known(payment) instanceof Active it ? it.isCancelled() : payment instanceof Tombstone;
+    }
+
+    private static @Nullable Boolean isCancellationInherited(Payment payment) {
+        return known(payment) instanceof Captured it && it.isCancelled()
+                ? it.claims().isCancellationInherited()
+                : null;
     }
 
     static @Nullable Asking asking(Payment payment) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.events.PaymentStep;
 import dev.warren.payments.domain.Attempt;
 import dev.warren.payments.domain.Bill;
+import dev.warren.payments.domain.Owed;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.Payment.Billed;
 import dev.warren.payments.domain.Payment.Captured;
@@ -11,6 +12,7 @@ import dev.warren.payments.domain.Payment.Capturing;
 import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.DeclineReason;
 import dev.warren.payments.provider.Dispute;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.Returns;
 import io.micronaut.core.annotation.Introspected;
@@ -43,6 +45,12 @@ import org.jspecify.annotations.Nullable;
  *     {@code actionUrl}
  * @param clientSecret the secret with which Stripe.js performs the authentication; returned like {@code actionUrl}
  * @param capturedAt when the shop learned that the customer had paid; omitted if the payment was never captured
+ * @param version rises with each change of the payment. Send it as {@code expectedVersion} with a command
+ * @param remaining what can still be refunded
+ * @param unassigned what has gone back without naming units: by amount, at the provider, or through a lost dispute. It
+ *     includes such refunds that are still owed
+ * @param owed what the shop owes the customer and is not on its way
+ * @param mode the provider's mode when the payment was captured; null before that, or if it was not recorded
  */
 @Introspected
 public record PaymentSummary(
@@ -64,7 +72,12 @@ public record PaymentSummary(
         @Nullable DeclineReason declineReason,
         @Nullable String actionType,
         @Nullable String clientSecret,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant capturedAt) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant capturedAt,
+        long version,
+        Money remaining,
+        Money unassigned,
+        List<Owed> owed,
+        @Nullable Mode mode) {
 
     /** Returns a summary without {@code capturedAt}, which only the database knows. */
     public static PaymentSummary of(Payment payment) {
@@ -74,8 +87,10 @@ public record PaymentSummary(
     public static PaymentSummary of(Payment payment, @Nullable Instant capturedAt) {
         Bill bill = ((Billed) payment).bill();
         Attempt attempt = payment instanceof Capturing it ? it.attempt() : Attempt.first(bill);
-        Returns returns = PaymentRows.known(payment) instanceof Captured it ? it.returns() : Returns.NONE;
-        Map<String, String> authors = PaymentRows.known(payment) instanceof Captured it ? it.authors() : Map.of();
+        Captured captured = payment.captured();
+        Returns returns = captured == null ? Returns.NONE : captured.returns();
+        Map<String, String> authors = captured == null ? Map.of() : captured.authors();
+        Money zero = Money.zero(bill.amount().getCurrencyUnit());
         String refund = PaymentRows.refundReference(payment);
         return new PaymentSummary(
                 bill.paymentId().value(),
@@ -90,15 +105,18 @@ public record PaymentSummary(
                 attempt.stage().action(),
                 null,
                 attempt.until(),
-                returns.refunds().stream()
-                        .map(it -> RefundView.of(it, authors.get(it.key())))
-                        .toList(),
+                returns.refunds().stream().map(it -> RefundView.of(it, authors)).toList(),
                 returns.disputes(),
                 PaymentRows.captureReference(payment),
                 attempt.declineReason(),
                 null,
                 null,
-                capturedAt);
+                capturedAt,
+                bill.version(),
+                captured == null ? zero : captured.remaining(),
+                captured == null ? zero : captured.unassigned(),
+                Owed.of(payment),
+                bill.mode());
     }
 
     public PaymentSummary with(NextAction next) {
@@ -121,12 +139,17 @@ public record PaymentSummary(
                 declineReason,
                 next.type(),
                 next.clientSecret(),
-                capturedAt);
+                capturedAt,
+                version,
+                remaining,
+                unassigned,
+                owed,
+                mode);
     }
 
     public PaymentSummary withoutAuthors() {
         var anonymous =
-                refunds.stream().map(it -> RefundView.of(it.refund(), null)).toList();
+                refunds.stream().map(it -> RefundView.of(it.refund(), Map.of())).toList();
         return new PaymentSummary(
                 id,
                 orderId,
@@ -146,15 +169,20 @@ public record PaymentSummary(
                 declineReason,
                 actionType,
                 clientSecret,
-                capturedAt);
+                capturedAt,
+                version,
+                remaining,
+                unassigned,
+                owed,
+                mode);
     }
 
     public Returns returns() {
         return new Returns(refunds.stream().map(RefundView::refund).toList(), disputes);
     }
 
-    /** Several refunds can change within a millisecond. */
-    public String version() {
+    /** Returns the entity tag. Its suffix covers what changes or differs by caller within one version. */
+    public String tag() {
         var changing = Arrays.asList(
                 reason,
                 providerReference,
@@ -167,7 +195,7 @@ public record PaymentSummary(
                 declineReason,
                 actionType,
                 capturedAt);
-        return status + "-" + UUID.nameUUIDFromBytes(changing.toString().getBytes(StandardCharsets.UTF_8));
+        return version + "-" + UUID.nameUUIDFromBytes(changing.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Omits the customer's secrets, because frameworks log response objects. */

@@ -2,9 +2,15 @@ package dev.warren.payments.storage;
 
 import dev.warren.events.PaymentHolds;
 import dev.warren.messaging.database.Sql;
-import dev.warren.payments.provider.Refund;
-import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.domain.Owed;
+import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.Payment.Billed;
+import dev.warren.payments.domain.PaymentHoldsReply;
+import dev.warren.payments.domain.PaymentStatus;
+import dev.warren.payments.provider.Mode;
+import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Returns;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -12,9 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import javax.sql.DataSource;
-import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 
 /** The payments as people read them, newest first. Every method blocks on the database; thread-safe. */
 @Singleton
@@ -47,26 +55,46 @@ public final class Payments {
             user_id >= ? and (user_id, captured_at, payment_id) < (?, ?, ?) and captured_at is not null
             order by user_id desc, captured_at desc, payment_id desc limit (select ?)""";
 
-    private static final String STUCK = "status in ('REFUND_FAILED', 'UNRESOLVED') order by payment_id limit ?";
+    /**
+     * The condition of the index {@code payments_that_may_need_an_operator}. An earlier release did not record whether
+     * a payment owes money, so its rows match if they could.
+     */
+    private static final String MAY_NEED_OPERATOR = """
+            (needs_operator or needs_operator is null and (status in ('REFUND_FAILED', 'UNRESOLVED', 'DISPUTED')
+                or status <> 'REFUNDED' and details ~ '"(WITHDRAWN|CANCELLED|LOST)"'))""";
 
-    /** The offset keeps the planner to the partial indexes of these few payments. */
+    /** The inner limit, whose value the planner cannot see, keeps it to the partial index of these few payments. */
     private static final String NEEDS_SOMEBODY = """
             order_id = any(array(
                 select order_id from (
-                    select order_id, payment_id, user_id from payments
-                    where status in ('REFUND_FAILED', 'UNRESOLVED') or status = 'DISPUTED' and deadline is not null
-                    offset 0) as few
-                where user_id between ? and ? and %s))
-            order by payment_id desc""".formatted(PAGE);
+                    select order_id, payment_id, user_id from payments where %s and payment_id < ?
+                    order by payment_id desc limit (select 1000000000)) as few
+                where user_id between ? and ? order by payment_id desc limit ?))
+            order by payment_id desc""".formatted(MAY_NEED_OPERATOR);
 
-    private static final String OPEN = "status not in ('CAPTURED', 'REFUNDED', 'DECLINED') and " + PAGE_OF_USER;
+    private static final String MAY_BE_OPEN =
+            "(status not in ('CAPTURED', 'REFUNDED', 'DECLINED') or %s) and ".formatted(MAY_NEED_OPERATOR)
+                    + PAGE_OF_USER;
+
+    private static final Set<PaymentStatus> FINISHED =
+            Set.of(PaymentStatus.CAPTURED, PaymentStatus.REFUNDED, PaymentStatus.DECLINED);
+
     private static final UUID ABOVE_ALL = new UUID(-1, -1);
     private static final UUID LOWEST = new UUID(0, 0);
 
     private final DataSource database;
+    private final @Nullable Mode mode;
 
+    @Inject
+    public Payments(DataSource database, PaymentProvider provider) {
+        this.database = database;
+        this.mode = provider.mode();
+    }
+
+    /** Reads payments as for a provider without modes. */
     public Payments(DataSource database) {
         this.database = database;
+        this.mode = null;
     }
 
     /** @param owner whose it must be; empty for anybody's */
@@ -84,33 +112,16 @@ public final class Payments {
         return query(owner, "order_id = any(?) and payment_id is not null", Sql.ids(orderIds));
     }
 
-    /** Returns the ids of the user's orders whose payment, refund or dispute is not finished. */
+    /** Returns the ids of the user's orders whose payment, refund or dispute is not finished, or that are owed money. */
     public List<UUID> openOrders(UUID user, int limit) throws SQLException {
-        return query(Optional.empty(), OPEN, user, user, ABOVE_ALL, limit).stream()
+        Predicate<Payment> isOpen = it -> !FINISHED.contains(PaymentStatus.of(it)) || Owed.needsOperator(it);
+        return matching(below -> read(MAY_BE_OPEN, user, user, below, limit), isOpen, ABOVE_ALL, limit).stream()
                 .map(PaymentSummary::orderId)
                 .toList();
     }
 
-    /**
-     * Returns those of the orders whose payment is disputed, or of whose payment nothing remains. The money of a failed
-     * refund does not remain, because the shop still owes it.
-     */
     public PaymentHolds.Found holds(List<UUID> orderIds) throws SQLException {
-        var refunded = new ArrayList<UUID>();
-        var disputed = new ArrayList<UUID>();
-        for (PaymentSummary payment : ofOrders(orderIds, Optional.empty())) {
-            Returns returns = payment.returns();
-            Money kept = returns.left(payment.amount())
-                    .minus(returns.refunds(RefundStatus.FAILED).stream()
-                            .map(Refund::amount)
-                            .toList());
-            if (returns.hasOpenDispute()) {
-                disputed.add(payment.orderId());
-            } else if (!kept.isPositive()) {
-                (returns.chargedBack(payment.amount()).isPositive() ? disputed : refunded).add(payment.orderId());
-            }
-        }
-        return new PaymentHolds.Found(refunded, disputed);
+        return PaymentHoldsReply.of(PaymentRows.TABLE.select(database, "order_id = any(?)", Sql.ids(orderIds)), mode);
     }
 
     /** @param below the last id of the page before, if any */
@@ -139,11 +150,14 @@ public final class Payments {
                         .toList();
     }
 
-    /** A page of those that are stuck or disputed. */
+    /** Returns a page of the payments that need an operator. A live shop owes nothing for its test payments. */
     public List<PaymentSummary> needingSomebody(Optional<UUID> owner, Optional<UUID> below, int limit)
             throws SQLException {
-        return query(
-                owner, NEEDS_SOMEBODY, owner.orElse(LOWEST), owner.orElse(ABOVE_ALL), below.orElse(ABOVE_ALL), limit);
+        return matching(
+                last -> read(NEEDS_SOMEBODY, last, owner.orElse(LOWEST), owner.orElse(ABOVE_ALL), limit),
+                it -> Owed.needsOperator(it) && !(mode == Mode.LIVE && ((Billed) it).bill().mode() == Mode.TEST),
+                below.orElse(ABOVE_ALL),
+                limit);
     }
 
     /** By what the provider calls its capture, or the refund of its cancellation. */
@@ -163,20 +177,44 @@ public final class Payments {
                 .findFirst();
     }
 
-    /** Payments that only somebody can bring to an end, oldest first. */
-    public List<PaymentSummary> stuck(int limit) throws SQLException {
-        return query(Optional.empty(), STUCK, limit);
+    private record Stored(Payment payment, @Nullable Instant capturedAt) {
+        PaymentSummary summary() {
+            return PaymentSummary.of(payment, capturedAt);
+        }
+    }
+
+    private interface Candidates {
+        List<Stored> below(UUID paymentId) throws SQLException;
+    }
+
+    /** Reads pages of {@code limit} candidates until that many match, or none are left. */
+    private static List<PaymentSummary> matching(Candidates candidates, Predicate<Payment> test, UUID below, int limit)
+            throws SQLException {
+        var found = new ArrayList<PaymentSummary>();
+        UUID last = below;
+        while (true) {
+            List<Stored> page = candidates.below(last);
+            page.stream().filter(it -> test.test(it.payment())).forEach(it -> found.add(it.summary()));
+            if (found.size() >= limit || page.size() < limit) {
+                return found.stream().limit(limit).toList();
+            }
+            last = page.getLast().summary().id();
+        }
+    }
+
+    private List<Stored> read(String conditions, Object... parameters) throws SQLException {
+        return Sql.select(
+                database,
+                SELECT + conditions,
+                row -> new Stored(PaymentRows.read(row), row.time("captured_at")),
+                parameters);
     }
 
     /** Drops the payments of others afterwards. In the query, the owner could lead the planner to all their payments. */
     private List<PaymentSummary> query(Optional<UUID> owner, String conditions, Object... parameters)
             throws SQLException {
-        return Sql.select(
-                        database,
-                        SELECT + conditions,
-                        row -> PaymentSummary.of(PaymentRows.read(row), row.time("captured_at")),
-                        parameters)
-                .stream()
+        return read(conditions, parameters).stream()
+                .map(Stored::summary)
                 .filter(it -> owner.map(it.userId()::equals).orElse(true))
                 .toList();
     }

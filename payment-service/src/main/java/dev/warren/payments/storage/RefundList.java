@@ -5,6 +5,7 @@ import dev.warren.edge.paging.Page;
 import dev.warren.edge.paging.PageRequest;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
+import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.RefundRequest;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import jakarta.inject.Singleton;
@@ -65,7 +66,8 @@ public final class RefundList {
     }
 
     private static RefundSummary read(Row row) throws SQLException {
-        RefundRequest request = RefundRequests.read(row).get(row.text("key"));
+        RefundRequest request = JsonColumns.requests(row).get(row.text("key"));
+        Map<String, String> authors = JsonColumns.authors(row);
         var currency = CurrencyUnit.of(row.text("currency"));
         BigDecimal amount = row.columns().getBigDecimal("amount");
         return new RefundSummary(
@@ -78,6 +80,7 @@ public final class RefundList {
                 request == null ? null : request.idempotencyKey(),
                 row.time("created_at"),
                 row.time("updated_at"),
-                RefundRequests.authors(row).get(row.text("key")));
+                authors.get(row.text("key")),
+                authors.get(Captured.repaymentOf(row.text("key"))));
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     was before the shop recorded such times
  * @param updatedAt when the refund entered its status; null if that was before the shop recorded such times
  * @param requestedBy the operator who requested the refund, if that is known; returned only to support and operators
+ * @param repaidBy the operator who recorded that it was paid another way; returned like {@code requestedBy}
  */
 @Introspected
 public record RefundSummary(
@@ -31,10 +32,11 @@ public record RefundSummary(
         @Nullable String idempotencyKey,
         @Nullable Instant createdAt,
         @Nullable Instant updatedAt,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String repaidBy) {
 
     public RefundSummary withoutAuthor() {
         return new RefundSummary(
-                key, paymentId, orderId, amount, status, reference, idempotencyKey, createdAt, updatedAt, null);
+                key, paymentId, orderId, amount, status, reference, idempotencyKey, createdAt, updatedAt, null, null);
     }
 }

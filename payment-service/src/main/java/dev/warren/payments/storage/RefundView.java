@@ -1,10 +1,12 @@
 package dev.warren.payments.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import io.micronaut.core.annotation.Introspected;
 import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     part because too little remains, the next attempt pays the rest as far as money remains or returns
  * @param reference the provider's id for the refund; null until the provider has assigned one
  * @param requestedBy the operator who requested the refund, if that is known; returned only to support and operators
+ * @param repaidBy the operator who recorded that it was paid another way; returned like {@code requestedBy}
  */
 @Introspected
 @Schema(name = "Refund")
@@ -24,10 +27,17 @@ public record RefundView(
         Money amount,
         RefundStatus status,
         @Nullable String reference,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String requestedBy,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String repaidBy) {
 
-    static RefundView of(Refund refund, @Nullable String requestedBy) {
-        return new RefundView(refund.key(), refund.amount(), refund.status(), refund.reference(), requestedBy);
+    static RefundView of(Refund refund, Map<String, String> authors) {
+        return new RefundView(
+                refund.key(),
+                refund.amount(),
+                refund.status(),
+                refund.reference(),
+                authors.get(refund.key()),
+                authors.get(Captured.repaymentOf(refund.key())));
     }
 
     Refund refund() {

@@ -10,12 +10,16 @@ import static dev.warren.payments.domain.PaymentStatus.REFUNDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.local.stripe.StripeGate.Luck;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.ForgetfulProvider;
+import dev.warren.payments.domain.Owed;
+import dev.warren.payments.domain.Owed.OwedCause;
 import dev.warren.payments.domain.Payment;
+import dev.warren.payments.domain.PaymentInput.DecisionMade;
 import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.OrderCancelled;
@@ -23,6 +27,7 @@ import dev.warren.payments.domain.PaymentInput.PaymentRequested;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.domain.PaymentInput.Signalled;
+import dev.warren.payments.domain.Sender;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.storage.PaymentStates;
 import dev.warren.payments.storage.PaymentSummary;
@@ -162,7 +167,7 @@ class AdoptionIT {
 
     @Test
     void a_return_whose_first_refund_was_withdrawn_is_not_refunded_again_after_a_restore() throws SQLException {
-        var items = new ItemsReturned(order, USER, TOTAL, 1, Money.parse("EUR 10"));
+        var items = returned(order, 1);
         pay(order, "pm_card_createDispute");
         Payment backup = shop.payments.get(order);
         shop.books.decide(shop.submit(items).disputes().getFirst().reference(), true);
@@ -180,14 +185,46 @@ class AdoptionIT {
     @Test
     void a_repeated_checkout_does_not_refund_the_lost_orders_return_again() throws SQLException {
         pay(order, VISA);
-        shop.submit(new ItemsReturned(order, USER, TOTAL, 1, Money.parse("EUR 10")));
+        shop.submit(returned(order, 1));
         shop.restore();
         OrderId repeated = shop.newOrder();
         retry(pay(repeated, VISA));
 
-        shop.submit(new ItemsReturned(repeated, USER, TOTAL, 1, Money.parse("EUR 10")));
+        shop.submit(returned(repeated, 1));
 
         assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+    }
+
+    @Test
+    void a_new_return_is_not_settled_by_the_refund_of_a_lost_one_with_its_number() throws SQLException {
+        pay(order, VISA);
+        Payment backup = shop.payments.get(order);
+        shop.submit(returned(order, 1));
+        shop.restore();
+        shop.payments.put(order, backup);
+
+        PaymentSummary waiting = shop.submit(returned(order, 2));
+
+        assertThat(waiting.owed()).extracting(Owed::cause).containsExactly(OwedCause.UNASSIGNED_MONEY);
+        shop.submit(new DecisionMade(order, "return-1", Money.parse("EUR 10"), Sender.UNKNOWN));
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L, -1000L);
+    }
+
+    @Test
+    void a_refund_in_the_dashboard_whose_webhook_is_late_stops_the_refund_of_a_return() {
+        shop.books.refundInDashboard(pay(order, VISA).captureReference(), 1000);
+
+        PaymentSummary waiting = shop.submit(returned(order, 1));
+
+        assertThat(waiting.owed()).extracting(Owed::cause).containsExactly(OwedCause.UNASSIGNED_MONEY);
+        assertThat(shop.ledger()).containsExactly(4250L, -1000L);
+    }
+
+    /** Returns the order's first return, which is of one unit of this line. */
+    private static ItemsReturned returned(OrderId order, int line) {
+        Money worth = Money.parse("EUR 10");
+        var items = List.of(new ReturnedUnits(line, "TEA", 1, true, worth));
+        return new ItemsReturned(order, USER, TOTAL, 1, worth, items, worth.multipliedBy(0));
     }
 
     @Test

@@ -4,11 +4,14 @@ import static dev.warren.payments.Fixtures.ORDER;
 import static dev.warren.payments.Fixtures.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.PaymentStep.Outcome;
 import dev.warren.local.TestSeed;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.Fixtures;
+import dev.warren.payments.domain.Owed.OwedAction;
+import dev.warren.payments.domain.PaymentInput.DecisionMade;
 import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
@@ -27,7 +30,10 @@ import java.util.UUID;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
 
-/** Returns among refunds by amount, failures, a dispute and a cancellation, with answers in any order. */
+/**
+ * Returns among refunds by amount, failures, a dispute and a cancellation, with answers in any order. In the end, an
+ * operator pays all that is listed, so a debt that is on no list is missing.
+ */
 class AnyClaimsTest {
     private static final Money ZERO = Money.zero(TOTAL.getCurrencyUnit());
 
@@ -63,7 +69,7 @@ class AnyClaimsTest {
                 case 3 ->
                     input(new RefundAsked(
                             ORDER, new UUID(0, pick), worth.get(pick).multipliedBy(2)));
-                case 4 -> input(random.nextInt(8) == 0 ? Fixtures.CANCELLED : new RetryAsked(ORDER));
+                case 4 -> input(random.nextInt(8) == 0 ? Fixtures.CANCELLED : retry());
                 case 5 -> dispute(pick == 0 ? null : Outcome.WON, step);
                 case 6 ->
                     atProvider.refunds(RefundStatus.SUCCEEDED).stream()
@@ -74,19 +80,23 @@ class AnyClaimsTest {
             }
         }
         dispute(Outcome.WON, 25);
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < 12; round++) {
             input(new RefundAnswered(ORDER, atProvider));
-            input(new RetryAsked(ORDER));
+            input(retry());
+            Owed.of(payment).stream()
+                    .filter(it -> it.actions().contains(OwedAction.DECIDE))
+                    .findFirst()
+                    .ifPresent(it -> input(new DecisionMade(ORDER, it.id(), it.amount(), Sender.UNKNOWN)));
         }
 
-        // Only an operator repeats a withdrawn refund by amount.
-        Money dropped = ZERO.plus(atProvider.refunds(RefundStatus.WITHDRAWN).stream()
-                .filter(it -> ReturnKey.parse(it.key()).isEmpty() && !it.key().contains(Refunds.RETRY))
-                .map(Refund::amount)
-                .toList());
-        Money expected = payment.isCancelled() ? TOTAL : atMostTheTotal(owed.minus(dropped));
+        Money expected = payment.isCancelled() ? TOTAL : atMostTheTotal(owed);
+        assertThat(Owed.of(payment)).isEmpty();
         assertThat(TOTAL.minus(atProvider.left(TOTAL))).isEqualTo(expected);
         assertThat(payment.deadline()).isNull();
+    }
+
+    private PaymentInput retry() {
+        return new RetryAsked(ORDER, Fixtures.operator(null, ExpectedVersion.of(payment.version())));
     }
 
     private static Money atMostTheTotal(Money amount) {

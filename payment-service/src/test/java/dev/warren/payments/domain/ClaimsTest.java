@@ -10,13 +10,19 @@ import static dev.warren.payments.Fixtures.aDisputedPayment;
 import static dev.warren.payments.Fixtures.after;
 import static dev.warren.payments.Fixtures.dispute;
 import static dev.warren.payments.Fixtures.given;
+import static dev.warren.payments.Fixtures.owed;
 import static dev.warren.payments.Fixtures.returned;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.edge.caching.ExpectedVersion;
+import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
+import dev.warren.events.ReturnedUnits;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Unresolved;
+import dev.warren.payments.domain.PaymentInput.DecisionMade;
+import dev.warren.payments.domain.PaymentInput.ItemsReturned;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
@@ -24,8 +30,10 @@ import dev.warren.payments.domain.PaymentInput.RetryAsked;
 import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
@@ -36,6 +44,10 @@ class ClaimsTest {
     private static final Money TEN = Money.parse("EUR 10");
     private static final Money FORTY = Money.parse("EUR 40");
     private static final PaymentInput FIRST = returned(1, TEN);
+    private static final Money ZERO = Money.parse("EUR 0");
+
+    /** Stripe stores this hash with refunds, so it must never change. */
+    private static final String UNITS_OF_FIRST = "bcaf9b59-00af-350b-8e46-5a7de72aa557";
 
     private static PaymentInput shown(String key, Money amount, RefundStatus status) {
         String reference = status == RefundStatus.WITHDRAWN ? null : "re" + key;
@@ -45,6 +57,19 @@ class ClaimsTest {
     private static PaymentInput lost(Money amount) {
         var dispute = new Dispute("dispute-reference", amount, LATER, PaymentStep.Outcome.LOST, null, LATER);
         return new RefundAnswered(ORDER, new Returns(List.of(), List.of(dispute)));
+    }
+
+    private static PaymentInput inDashboard(String reference, Money amount) {
+        return new RefundAnswered(ORDER, Returns.of(new Refund(reference, amount, RefundStatus.SUCCEEDED, reference)));
+    }
+
+    private static PaymentInput inquiry(PaymentStep.Outcome outcome) {
+        var inquiry = new Dispute("dispute-reference", TOTAL, LATER, outcome, null, null, true);
+        return new RefundAnswered(ORDER, new Returns(List.of(), List.of(inquiry)));
+    }
+
+    private static PaymentInput decision(String owed, Money refund) {
+        return new DecisionMade(ORDER, owed, refund, Fixtures.operator(null, ExpectedVersion.NONE));
     }
 
     /** Returns the refunds that are being sent, each with the end of its key. */
@@ -64,7 +89,8 @@ class ClaimsTest {
                         PREFIX + "-return-1-1",
                         "capture-reference",
                         TEN,
-                        LATER.plus(Fixtures.TERMS.keysValidFor())))
+                        LATER.plus(Fixtures.TERMS.keysValidFor()),
+                        new RefundBasis(Set.of(), UNITS_OF_FIRST)))
                 .when(shown("-return-1-1", TEN, RefundStatus.SUCCEEDED))
                 .expectEvents(new PaymentStep.RefundSucceeded(
                         Fixtures.aBill().paymentId(), ORDER, Fixtures.USER, TEN, "re-return-1-1"))
@@ -74,19 +100,23 @@ class ClaimsTest {
     }
 
     @Test
-    void another_amount_under_the_number_of_a_return_is_rejected() {
+    void another_amount_or_other_units_under_the_number_of_a_return_are_rejected() {
         var refunding = (Captured) after(aCapturedPayment(), FIRST);
 
         for (Payment payment : List.of(refunding, new Unresolved(refunding, KEYS_VALID_UNTIL))) {
             given(payment)
                     .when(returned(1, FORTY))
                     .expectRejectedContaining("return 1 is already recorded with EUR 10.00, not EUR 40.00");
+            var otherLine = List.of(new ReturnedUnits(2, "MUG", 1, true, TEN));
+            given(payment)
+                    .when(new ItemsReturned(ORDER, Fixtures.USER, TOTAL, 1, TEN, otherLine, ZERO))
+                    .expectRejectedContaining("return 1 is already recorded with other units");
         }
     }
 
     @Test
     void a_return_gets_what_an_earlier_refund_has_left_and_the_rest_if_that_is_cancelled() {
-        var partlyPaid = after(aCapturedPayment(), shown("-by-amount", FORTY, RefundStatus.PENDING), FIRST);
+        var partlyPaid = after(aCapturedPayment(), shown("-by-amount", FORTY, RefundStatus.PENDING), returned(1, TEN, FORTY));
         assertThat(asked(partlyPaid)).containsExactly("-return-1-1 EUR 2.50");
 
         assertThat(asked(after(partlyPaid, shown("-by-amount", FORTY, RefundStatus.CANCELLED))))
@@ -101,30 +131,149 @@ class ClaimsTest {
     }
 
     @Test
-    void returns_wait_for_a_dispute_and_get_what_it_has_not_paid_back() {
+    void returns_are_listed_during_a_dispute_and_an_operator_decides_if_it_takes_a_part() {
         var waiting = after(aDisputedPayment(), returned(2, TEN), FIRST);
 
-        assertThat(asked(waiting)).isEmpty();
+        assertThat(owed(waiting)).containsExactly("return-1 EUR 10.00 DISPUTE []", "return-2 EUR 10.00 DISPUTE []");
         assertThat(asked(after(waiting, dispute(PaymentStep.Outcome.WON))))
                 .containsExactly("-return-1-1 EUR 10.00", "-return-2-1 EUR 10.00");
-        assertThat(asked(after(waiting, dispute(PaymentStep.Outcome.LOST)))).isEmpty();
-        assertThat(asked(after(waiting, lost(Money.parse("EUR 14"))))).containsExactly("-return-2-1 EUR 6.00");
+        assertThat(owed(after(waiting, dispute(PaymentStep.Outcome.LOST)))).isEmpty();
+        assertThat(owed(after(waiting, lost(Money.parse("EUR 30")))))
+                .containsExactly(
+                        "return-1 EUR 10.00 UNASSIGNED_MONEY [DECIDE]", "return-2 EUR 2.50 UNASSIGNED_MONEY [DECIDE]");
     }
 
     @Test
-    void a_chargeback_counts_once_also_against_later_returns_in_any_order() {
-        var chargedBack = after(aCapturedPayment(), lost(TEN));
-
-        assertThat(asked(after(chargedBack, FIRST))).isEmpty();
-        assertThat(asked(after(chargedBack, FIRST, returned(2, TEN)))).containsExactly("-return-2-1 EUR 10.00");
-        assertThat(asked(after(chargedBack, returned(2, TEN), FIRST))).containsExactly("-return-2-1 EUR 10.00");
+    void a_chargeback_that_the_operator_saw_is_not_matched_with_the_return() {
+        assertThat(asked(after(aCapturedPayment(), lost(TEN), returned(1, TEN, TEN))))
+                .containsExactly("-return-1-1 EUR 10.00");
     }
 
     @Test
-    void an_operator_can_refund_a_return_that_a_chargeback_did_not_concern() {
-        var refunded = after(aCapturedPayment(), lost(TEN), FIRST, new RefundAsked(ORDER, new UUID(0, 1), TEN));
+    void an_operator_pays_a_part_or_nothing_of_a_return_that_unassigned_money_overtook() {
+        var waiting = after(aCapturedPayment(), inDashboard("re_1", TEN), FIRST);
+        assertThat(asked(waiting)).isEmpty();
 
-        assertThat(((Captured) refunded).left()).isEqualTo(Money.parse("EUR 22.50"));
+        var paid = (Captured) after(waiting, decision("return-1", Money.parse("EUR 4")));
+        assertThat(asked(paid)).containsExactly("-return-1-1 EUR 4.00");
+        assertThat(paid.authors()).containsEntry(PREFIX + "-return-1-1", "olga");
+        assertThat(paid.unassigned()).isEqualTo(TEN);
+        assertThat(owed(paid)).isEmpty();
+
+        var closed = after(waiting, decision("return-1", ZERO));
+        assertThat(asked(closed)).isEmpty();
+        assertThat(Owed.needsOperator(closed)).isFalse();
+        given(closed).when(FIRST).expectIgnored();
+        given(closed).when(decision("return-1", TEN)).expectRejectedContaining("has no return-1 to decide on");
+        given(waiting).when(decision("return-1", FORTY)).expectRejectedContaining("from zero to the EUR 10.00");
+    }
+
+    @Test
+    void a_cancellation_leaves_what_was_closed_without_paying_to_an_operator() {
+        var waiting = after(aCapturedPayment(), inDashboard("re_1", TEN), FIRST);
+        assertThat(asked(after(waiting, CANCELLED))).containsExactly(" EUR 32.50");
+
+        var cancelled = after(waiting, decision("return-1", ZERO), CANCELLED);
+
+        assertThat(asked(cancelled)).containsExactly(" EUR 22.50");
+        assertThat(owed(cancelled)).containsExactly("cancellation EUR 10.00 CLOSED_EARLIER [REFUND, REPAID]");
+        assertThat(owed(after(cancelled, new RefundAsked(ORDER, new UUID(0, 1), null))))
+                .isEmpty();
+        assertThat(owed(after(cancelled, new RepaymentRecorded(ORDER)))).isEmpty();
+    }
+
+    @Test
+    void the_return_of_an_earlier_release_is_refunded_as_there_unless_more_goes_back_while_it_waits() {
+        var inherited = returned(1, TEN, null);
+        assertThat(asked(after(aCapturedPayment(), inDashboard("re_1", TEN), inherited)))
+                .containsExactly("-return-1-1 EUR 10.00");
+
+        var overtaken = after(aDisputedPayment(), inherited, inDashboard("re_1", TEN), dispute(PaymentStep.Outcome.WON));
+        assertThat(owed(overtaken)).containsExactly("return-1 EUR 10.00 UNASSIGNED_MONEY [DECIDE]");
+    }
+
+    @Test
+    void what_an_earlier_release_counted_as_paid_by_a_chargeback_is_listed_and_not_sent() {
+        var payment =
+                after(aCapturedPayment(), lost(Money.parse("EUR 14")), returned(1, TEN, null), returned(2, TEN, null));
+
+        assertThat(asked(payment)).containsExactly("-return-2-1 EUR 6.00");
+        assertThat(owed(payment))
+                .containsExactly(
+                        "return-1 EUR 10.00 EARLIER_RELEASE [DECIDE]", "return-2 EUR 4.00 EARLIER_RELEASE [DECIDE]");
+        assertThat(owed(after(payment, decision("return-1", ZERO))))
+                .containsExactly("return-2 EUR 4.00 EARLIER_RELEASE [DECIDE]");
+    }
+
+    @Test
+    void an_inquiry_holds_only_what_an_earlier_release_would_have_held() {
+        var inquired = after(aCapturedPayment(), inquiry(null));
+        assertThat(asked(after(inquired, FIRST))).containsExactly("-return-1-1 EUR 10.00");
+        assertThat(asked(after(inquired, new RefundAsked(ORDER, new UUID(0, 1), TEN))))
+                .hasSize(1);
+        assertThat(((Captured) after(inquired, CANCELLED, Fixtures.refund(RefundStatus.SUCCEEDED))).event())
+                .isInstanceOf(PaymentEvent.PaymentRefunded.class);
+
+        var inherited = after(inquired, returned(1, TEN, null));
+        assertThat(owed(inherited)).containsExactly("return-1 EUR 10.00 EARLIER_RELEASE [DECIDE]");
+        assertThat(asked(after(inherited, inquiry(PaymentStep.Outcome.WON)))).containsExactly("-return-1-1 EUR 10.00");
+        assertThat(asked(after(inherited, decision("return-1", TEN)))).containsExactly("-return-1-1 EUR 10.00");
+    }
+
+    @Test
+    void a_refund_by_amount_that_a_dispute_overtook_is_listed_until_an_operator_decides() {
+        String key = "-" + new UUID(0, 1);
+        var withdrawn = after(
+                aCapturedPayment(),
+                new RefundAsked(ORDER, new UUID(0, 1), TEN),
+                dispute(null),
+                shown(key, TEN, RefundStatus.WITHDRAWN));
+        assertThat(owed(withdrawn)).containsExactly(key + " EUR 10.00 REFUND_WITHDRAWN []");
+
+        var won = after(withdrawn, dispute(PaymentStep.Outcome.WON));
+
+        assertThat(owed(won)).containsExactly(key + " EUR 10.00 REFUND_WITHDRAWN [DECIDE]");
+        assertThat(((Captured) won).unassigned()).isEqualTo(TEN);
+        assertThat(asked(after(won, decision(PREFIX + key, TEN)))).containsExactly("-decided-2 EUR 10.00");
+        assertThat(Owed.needsOperator(after(won, decision(PREFIX + key, ZERO)))).isFalse();
+    }
+
+    @Test
+    void what_replaces_the_failed_refund_of_a_return_is_not_unassigned() {
+        var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED));
+
+        for (PaymentInput remedy :
+                List.of(new RetryAsked(ORDER), new RepaymentRecorded(ORDER), inDashboard("re_1", TEN))) {
+            var payment = (Captured) after(failed, remedy);
+            assertThat(payment.unassigned()).isEqualTo(ZERO);
+            assertThat(owed(payment)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_failed_refund_that_other_money_may_have_paid_is_retried_only_with_a_version() {
+        var bothAtOnce = new RefundAnswered(
+                ORDER,
+                new Returns(
+                        List.of(
+                                new Refund(PREFIX + "-return-1-1", TEN, RefundStatus.FAILED, "re_0"),
+                                new Refund("re_1", TEN, RefundStatus.SUCCEEDED, "re_1")),
+                        List.of()));
+        var inParts = after(
+                aCapturedPayment(),
+                FIRST,
+                shown("-return-1-1", TEN, RefundStatus.FAILED),
+                inDashboard("re_1", Money.parse("EUR 6")));
+
+        for (Payment payment : List.of(after(aCapturedPayment(), FIRST, bothAtOnce), inParts)) {
+            var seen = Fixtures.operator(null, ExpectedVersion.of(((Captured) payment).version()));
+            given(payment).when(new RetryAsked(ORDER)).expectRejectedContaining("VERSION_REQUIRED: ");
+            assertThat(asked(after(payment, new RetryAsked(ORDER, seen)))).containsExactly("-retry-3 EUR 10.00");
+            assertThat(asked(after(payment, decision(PREFIX + "-return-1-1", Money.parse("EUR 4")))))
+                    .containsExactly("-retry-3 EUR 4.00");
+            assertThat(Owed.needsOperator(after(payment, decision(PREFIX + "-return-1-1", ZERO))))
+                    .isFalse();
+        }
     }
 
     @Test
@@ -140,7 +289,10 @@ class ClaimsTest {
     void a_failed_refund_is_left_to_an_operator_and_the_next_return_waits_for_that() {
         var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED), returned(2, TEN));
 
-        assertThat(asked(failed)).isEmpty();
+        assertThat(owed(failed))
+                .containsExactly(
+                        "-return-1-1 EUR 10.00 REFUND_FAILED [RETRY, REPAID, DECIDE]",
+                        "return-2 EUR 10.00 EARLIER_REFUND []");
         assertThat(asked(after(failed, new RetryAsked(ORDER))))
                 .containsExactly("-retry-2 EUR 10.00", "-return-2-1 EUR 10.00");
         assertThat(asked(after(failed, new RepaymentRecorded(ORDER)))).containsExactly("-return-2-1 EUR 10.00");
@@ -161,9 +313,14 @@ class ClaimsTest {
     }
 
     @Test
-    void a_refund_that_was_cancelled_at_the_provider_is_not_sent_again() {
-        assertThat(asked(after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.CANCELLED))))
-                .isEmpty();
+    void a_refund_that_was_cancelled_at_the_provider_is_sent_again_only_by_an_operator() {
+        var cancelled = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.CANCELLED));
+
+        assertThat(asked(cancelled)).isEmpty();
+        assertThat(owed(cancelled)).containsExactly("-return-1-1 EUR 10.00 REFUND_CANCELLED [DECIDE]");
+        var paid = after(cancelled, decision(PREFIX + "-return-1-1", TEN));
+        assertThat(asked(paid)).containsExactly("-return-1-2 EUR 10.00");
+        assertThat(owed(paid)).isEmpty();
     }
 
     @Test
@@ -191,6 +348,25 @@ class ClaimsTest {
         }
 
         assertThat(((Captured) payment).left()).isEqualTo(Money.parse("EUR 12.50"));
+        assertThat(asked(after(payment, new RefundAsked(ORDER, new UUID(0, 1), TEN))))
+                .hasSize(61);
+    }
+
+    @Test
+    void at_the_limit_of_refunds_by_amount_a_return_and_a_refund_of_the_rest_still_work() {
+        Money cent = Money.parse("EUR 0.01");
+        Payment payment = aCapturedPayment();
+        for (int i = 0; i < 50; i++) {
+            payment = after(payment, new RefundAsked(ORDER, new UUID(0, i), cent));
+        }
+
+        given(payment)
+                .when(new RefundAsked(ORDER, new UUID(1, 0), cent))
+                .expectRejectedContaining("Enter a return, refund all that remains");
+        assertThat(asked(after(payment, returned(1, TEN, cent.multipliedBy(50)))))
+                .endsWith("-return-1-1 EUR 10.00");
+        assertThat(((Captured) after(payment, new RefundAsked(ORDER, new UUID(1, 0), null))).left())
+                .isEqualTo(ZERO);
     }
 
     @Test

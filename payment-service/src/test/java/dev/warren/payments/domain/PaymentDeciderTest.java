@@ -110,7 +110,7 @@ class PaymentDeciderTest {
         given(aPaymentBeingCaptured())
                 .at(KEYS_VALID_UNTIL)
                 .when(DEADLINE)
-                .expectState(new Unresolved(aPaymentBeingCaptured(), KEYS_VALID_UNTIL))
+                .expectState(new Unresolved(aPaymentBeingCaptured(), KEYS_VALID_UNTIL).with(aBill().with(null, 2)))
                 .expectEvents()
                 .expectEffects();
     }
@@ -121,7 +121,7 @@ class PaymentDeciderTest {
                 .when(Fixtures.capture(new CaptureAnswer.Taken("capture-reference")))
                 .expectPublished(CAPTURED_LATER)
                 .expectEffects(new GiveBack(
-                        ORDER, "refund-" + ORDER, "capture-reference", TOTAL, LATER.plus(Duration.ofHours(23))));
+                        ORDER, "refund-" + ORDER, "capture-reference", TOTAL, LATER.plus(Duration.ofHours(23)), null));
     }
 
     @Test
@@ -132,7 +132,7 @@ class PaymentDeciderTest {
         given(aPaymentBeingRefunded())
                 .when(DEADLINE)
                 .expectState(aPaymentBeingRefunded().asking(new Asking(START, 0, LATER.plusSeconds(12))))
-                .expectEffects(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL));
+                .expectEffects(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL, null));
     }
 
     @Test

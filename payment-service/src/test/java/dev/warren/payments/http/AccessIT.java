@@ -88,6 +88,7 @@ class AccessIT {
                         .operators("POST /payments/{id}/refunds", "{}")
                         .operators("POST /payments/{id}/retry", "")
                         .operators("POST /payments/{id}/repaid", "")
+                        .operators("POST /payments/{id}/decisions", "{}")
                         .socket("GET /page/api/reversals?orders=" + adasOrder)
                         .andSupport()
                         .operators("GET /page/api/provider", null)

@@ -66,7 +66,9 @@ class PaymentsHttpIT {
                 "status":"CAPTURED","reason":null,"providerReference":"%s",\
                 "requestedAt":"%s","updatedAt":"%s",\
                 "action":null,"actionUrl":null,"until":null,"refunds":[],"disputes":[],"captureReference":"%4$s",\
-                "declineReason":null,"actionType":null,"clientSecret":null,"capturedAt":"%6$s"}],"nextCursor":null}""".formatted(
+                "declineReason":null,"actionType":null,"clientSecret":null,"capturedAt":"%6$s","version":2,\
+                "remaining":{"amount":"42.50","currency":"EUR"},"unassigned":{"amount":"0.00","currency":"EUR"},\
+                "owed":[],"mode":"TEST"}],"nextCursor":null}""".formatted(
                         payment.get("id").asText(),
                         orders.getFirst(),
                         Fixtures.USER,
@@ -149,8 +151,11 @@ class PaymentsHttpIT {
         var payment = paymentOf(order);
         assertThat(payment.get("status").asText()).isEqualTo("UNRESOLVED");
 
-        assertThat(retry(payment.get("id").asText()).status()).isEqualTo(202);
+        Answer accepted = retry(payment.get("id").asText());
 
+        assertThat(accepted.status()).isEqualTo(202);
+        assertThat(accepted.header("Location"))
+                .isEqualTo("/payments/" + payment.get("id").asText());
         await().until(() -> surroundings.eventsAbout(order).count() == 1);
         assertThat(paymentOf(order).get("status").asText()).isEqualTo("CAPTURED");
     }
@@ -188,6 +193,10 @@ class PaymentsHttpIT {
                 GET    /payments              | Accept: text/html        |                   | 406 NOT_ACCEPTABLE         |
                 GET    /payments/THING        | Accept: application/xml  |                   | 406 NOT_ACCEPTABLE         |
                 POST   /payments/THING/retry  |                          |                   | 409 CONFLICT               |
+                POST   /payments/THING/retry  | If-Match: "1"            |                   | 412 PRECONDITION_FAILED    |
+                POST   /payments/THING/retry  |                          | {"expectedVersion":1} | 409 PAYMENT_CHANGED    |
+                POST   /payments/THING/repaid |                          | {"expectedVersion":1} | 409 PAYMENT_CHANGED    |
+                POST   /payments/THING/repaid |                          | {"version":1}     | 400 UNKNOWN_FIELD          |
                 PUT    /simulated-provider    |                          | TOO_LARGE         | 413 BODY_TOO_LARGE         |
                 PUT    /simulated-provider    | Content-Type: text/plain | off               | 415 UNSUPPORTED_MEDIA_TYPE | Accept: application/json
                 PUT    /simulated-provider    |                          | {"outage":"true"} | 400 WRONG_TYPE             |

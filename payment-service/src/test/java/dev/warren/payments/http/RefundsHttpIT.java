@@ -14,7 +14,9 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,6 +157,49 @@ class RefundsHttpIT {
         assertThat(client.post(path, body, "Idempotency-Key", "first").header(REPLAYED))
                 .isEqualTo("true");
         assertThat(payment(order).get("refunds")).hasSize(1);
+    }
+
+    @Test
+    void of_two_refunds_with_the_same_entity_tag_the_second_gets_412_unless_it_repeats_the_first() {
+        OrderId order = paidOrder();
+        String path = "/payments/" + payment(order).get("id").asText();
+        String tag = client.get(path).header("ETag");
+        String body = "{\"amount\":{\"amount\":\"10.00\",\"currency\":\"EUR\"}}";
+        Function<String, Answer> send = key -> client.post(path + "/refunds", body, "Idempotency-Key", key, "If-Match", tag);
+        send.apply("first").json(202);
+
+        send.apply("second").problem(412, "PRECONDITION_FAILED");
+
+        assertThat(send.apply("first").header(REPLAYED)).isEqualTo("true");
+        assertThat(payment(order).get("refunds")).hasSize(1);
+    }
+
+    @Test
+    void an_operator_finds_a_return_that_a_refund_overtook_and_decides_on_it_once() {
+        OrderId order = paidOrder();
+        refund(order, "key", "10.00");
+        await().until(() -> payment(order).get("status").asText().equals("CAPTURED"));
+        surroundings.returnUnit(order, 1, Money.parse("EUR 12.50"));
+        await().until(() -> !payment(order).get("owed").isEmpty());
+        JsonNode listed = client.get("/payments?needsSomebody=true").json(200).at("/items/0");
+        assertThat(listed.get("owed")).hasToString("""
+                [{"id":"return-1","amount":{"amount":"12.50","currency":"EUR"},"cause":"UNASSIGNED_MONEY",\
+                "actions":["DECIDE"]}]""");
+        String path = "/payments/" + listed.get("id").asText() + "/decisions";
+        String body = """
+                {"owed":"return-1","refund":{"amount":"2.50","currency":"EUR"},"expectedVersion":%s}""";
+        client.post(path, body.formatted("null")).problem(400, "MISSING_FIELD");
+        client.post(path, body.formatted(1)).problem(409, "PAYMENT_CHANGED");
+
+        String current = body.formatted(listed.get("version"));
+        assertThat(client.post(path, current, "Idempotency-Key", "key").header(REPLAYED))
+                .isNull();
+
+        assertThat(client.post(path, current, "Idempotency-Key", "key").header(REPLAYED))
+                .isEqualTo("true");
+        assertThat(payment(order).at("/remaining/amount").asText()).isEqualTo("30.00");
+        assertThat(client.get("/payments?needsSomebody=true").json(200).get("items"))
+                .isEmpty();
     }
 
     private List<JsonNode> listed(String query, OrderId... orders) {

@@ -3,12 +3,14 @@ package dev.warren.payments.provider.simulated;
 import dev.warren.edge.support.CrashPoints;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Charge;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.ProviderTerms;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import dev.warren.payments.provider.simulated.SimulatedLedger.Entry;
 import jakarta.inject.Inject;
@@ -127,6 +129,17 @@ public final class SimulatedProvider implements PaymentProvider {
         var refund = ledger.refund(key, captureReference, amount);
         CrashPoints.effectUnanswered();
         return refund.orElse(new Refund(key, amount, RefundStatus.FAILED, null));
+    }
+
+    /** It has no dashboard and no disputes, so no basis becomes outdated. */
+    @Override
+    public Refund refund(String key, String captureReference, Money amount, RefundBasis basis) {
+        return refund(key, captureReference, amount);
+    }
+
+    @Override
+    public Mode mode() {
+        return Mode.TEST;
     }
 
     @Override

@@ -20,12 +20,14 @@ import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.CaptureAnswer.Waiting;
 import dev.warren.payments.provider.Charge;
 import dev.warren.payments.provider.Hold;
+import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.PaymentRecords;
 import dev.warren.payments.provider.PaymentRecords.Progress;
 import dev.warren.payments.provider.PaymentRecords.Recorded;
 import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import java.util.Comparator;
 import java.util.List;
@@ -60,6 +62,7 @@ public final class StripeProvider implements PaymentProvider {
     private final StripeReturns returns;
     private final StripeRecords records;
     private final String returnUrl;
+    private final Mode mode;
 
     public StripeProvider(StripeApi api, StripeSettings settings) {
         this.api = api;
@@ -67,6 +70,7 @@ public final class StripeProvider implements PaymentProvider {
         this.returns = new StripeReturns(api);
         this.records = new StripeRecords(api);
         this.returnUrl = Objects.requireNonNull(settings.returnUrl());
+        this.mode = settings.live() ? Mode.LIVE : Mode.TEST;
     }
 
     private interface Call<T> {
@@ -290,7 +294,17 @@ public final class StripeProvider implements PaymentProvider {
 
     @Override
     public Refund refund(String key, String captureReference, Money amount) {
-        return certain(() -> returns.refund(key, captureReference, amount));
+        return certain(() -> returns.refund(key, captureReference, amount, null));
+    }
+
+    @Override
+    public Refund refund(String key, String captureReference, Money amount, RefundBasis basis) {
+        return certain(() -> returns.refund(key, captureReference, amount, basis));
+    }
+
+    @Override
+    public Mode mode() {
+        return mode;
     }
 
     @Override

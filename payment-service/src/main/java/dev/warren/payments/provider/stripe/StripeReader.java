@@ -154,7 +154,7 @@ public final class StripeReader {
 
     /** Refunds once for each key, and only if Stripe's records show that the amount is left and not disputed. */
     public Refund refund(String key, String intent, Money amount) {
-        return answer(() -> new StripeReturns(api).refund(key, intent, amount));
+        return answer(() -> new StripeReturns(api).refund(key, intent, amount, null));
     }
 
     private static @Nullable Intent ofWarren(@Nullable PaymentIntent it) {

@@ -8,6 +8,7 @@ import dev.warren.events.PaymentStep;
 import dev.warren.payments.provider.Dispute;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +25,9 @@ import org.slf4j.LoggerFactory;
 record StripeReturns(StripeApi api) {
     private static final Logger log = LoggerFactory.getLogger(StripeReturns.class);
     static final String KEY = "warren_key";
+    private static final String UNITS = "warren_units";
 
-    Refund refund(String key, String intent, Money amount) throws StripeException {
+    Refund refund(String key, String intent, Money amount, @Nullable RefundBasis basis) throws StripeException {
         if (!intent.startsWith("pi_")) {
             log.error(
                     "{}: payment {} was captured by a different provider, so Stripe cannot refund it."
@@ -34,38 +37,41 @@ record StripeReturns(StripeApi api) {
             return new Refund(key, amount, RefundStatus.FAILED, null);
         }
         try {
-            var known = madeOrWithdrawn(key, intent, amount);
-            return known.isPresent() ? known.get() : create(key, intent, amount);
+            var known = madeOrWithdrawn(key, intent, amount, basis);
+            return known.isPresent() ? known.get() : create(key, intent, amount, basis == null ? null : basis.units());
         } catch (StripeException e) {
             StripeApi.requireRefusal(e, key);
             var failed = new Refund(key, amount, RefundStatus.FAILED, null);
             // A refund in the Dashboard, or a dispute, may have come between the reading and the request.
             return "resource_missing".equals(e.getCode())
                     ? failed
-                    : madeOrWithdrawn(key, intent, amount).orElse(failed);
+                    : madeOrWithdrawn(key, intent, amount, basis).orElse(failed);
         }
     }
 
     /** Empty if Stripe's records show that the refund is still to be made. */
-    private Optional<Refund> madeOrWithdrawn(String key, String intent, Money amount) throws StripeException {
+    private Optional<Refund> madeOrWithdrawn(String key, String intent, Money amount, @Nullable RefundBasis basis)
+            throws StripeException {
         Returns known = look(intent);
         if (known.equals(Returns.NONE) || known.refund(key).isPresent()) {
             return known.refund(key);
         }
         var paid = api.v1().paymentIntents().retrieve(intent);
         Money left = known.left(StripeApi.money(paid.getAmount(), paid.getCurrency()));
-        return known.hasOpenDispute() || amount.isGreaterThan(left)
+        return known.blocksRefunds() || amount.isGreaterThan(left) || basis != null && basis.isOutdatedBy(known)
                 ? Optional.of(new Refund(key, amount, RefundStatus.WITHDRAWN, null))
                 : Optional.empty();
     }
 
-    private Refund create(String key, String intent, Money amount) throws StripeException {
+    private Refund create(String key, String intent, Money amount, @Nullable String units) throws StripeException {
         var refund = RefundCreateParams.builder()
                 .setPaymentIntent(intent)
                 .setAmount(StripeApi.minor(amount))
-                .putMetadata(KEY, key)
-                .build();
-        StripeApi.Write<Refund> create = options -> read(api.v1().refunds().create(refund, options));
+                .putMetadata(KEY, key);
+        if (units != null) {
+            refund.putMetadata(UNITS, units);
+        }
+        StripeApi.Write<Refund> create = options -> read(api.v1().refunds().create(refund.build(), options));
         try {
             return StripeApi.write(key, create);
         } catch (StripeException e) {
@@ -120,7 +126,9 @@ record StripeReturns(StripeApi api) {
                 Objects.requireNonNullElse(StripeApi.metadata(it.getMetadata(), KEY), it.getId()),
                 StripeApi.money(it.getAmount(), it.getCurrency()),
                 status,
-                it.getId());
+                it.getId(),
+                StripeApi.metadata(it.getMetadata(), UNITS),
+                status == RefundStatus.PENDING && "insufficient_funds".equals(it.getPendingReason()));
     }
 
     static Dispute read(com.stripe.model.Dispute it) {
@@ -145,6 +153,7 @@ record StripeReturns(StripeApi api) {
                 Instant.ofEpochSecond(until),
                 outcome,
                 it.getStatus(),
-                null);
+                null,
+                Boolean.TRUE.equals(it.getIsChargeRefundable()));
     }
 }

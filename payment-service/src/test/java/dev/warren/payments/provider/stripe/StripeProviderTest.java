@@ -268,6 +268,38 @@ class StripeProviderTest extends ProviderContract {
     }
 
     @Test
+    void an_inquiry_allows_refunds_until_it_becomes_a_chargeback() {
+        String intent = paid("pm_card_createDisputeInquiry");
+        assertThat(provider.look(intent).hasOpenDispute()).isTrue();
+        assertThat(provider.refund("first", intent, TEN).counts()).isTrue();
+
+        stripe.books().decide(provider.look(intent).disputes().getFirst().reference(), false);
+
+        assertThat(provider.refund("second", intent, TEN).status()).isEqualTo(RefundStatus.WITHDRAWN);
+    }
+
+    @Test
+    void a_refund_shows_that_it_waits_for_the_balance() {
+        String intent = paid("pm_card_visa");
+        stripe.books().lowBalance(true);
+
+        Refund waiting = provider.refund("part", intent, TEN);
+
+        assertThat(waiting.awaitsFunds()).isTrue();
+        stripe.books().decide(waiting.reference(), true);
+        assertThat(provider.look(intent).refunds()).containsExactly(waiting.with(RefundStatus.SUCCEEDED));
+    }
+
+    @Test
+    void the_refund_of_a_method_without_refunds_fails() {
+        String intent = opened("pm_boleto");
+        assertThat(provider.capture(charge("pm_boleto", 1, intent))).isEqualTo(new Waiting(Stage.INSTRUCTIONS));
+        stripe.books().decide(intent, true);
+
+        assertThat(provider.refund("part", intent, TEN).status()).isEqualTo(RefundStatus.FAILED);
+    }
+
+    @Test
     void fields_that_may_be_null_are_null() {
         var responses = Map.of(
                 "/v1/refunds", """

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests that create, update, confirm and cancel PaymentIntents. For one thread at a time. */
 final class FakeIntents {
     private static final Map<String, Long> LEAST = Map.of("eur", 50L, "usd", 50L, "gbp", 30L, "jpy", 50L);
+    private static final long MOST = 99_999_999;
 
     private final StripeObjects objects;
     private final String site;
@@ -29,6 +30,9 @@ final class FakeIntents {
         long amount = Long.parseLong(form.getOrDefault("amount", "0"));
         if (amount < LEAST.getOrDefault(form.getOrDefault("currency", ""), 1L)) {
             return Reply.invalid("amount_too_small");
+        }
+        if (amount > MOST) {
+            return Reply.invalid("amount_too_large");
         }
         var intent = objects.made("pi", "payment_intent").put("amount", amount).put("currency", form.get("currency"));
         intent.put("amount_received", 0);

@@ -11,8 +11,8 @@ record FakeMethod(String id) {
     static final String DEBIT = "pm_sepa_debit_";
 
     private static final Pattern KNOWN = Pattern.compile(
-            "pm_sepa_debit(_[0-9a-f_]{36})?|pm_(link|ideal|multibanco)|pm_card_(visa|chargeDeclined(InsufficientFunds|StolenCard)?"
-                    + "|threeDSecure2Required|pendingRefund|refundFail|createDispute|savedElsewhere|declined|flaky|lost_reply|slow)");
+            "pm_sepa_debit(_[0-9a-f_]{36})?|pm_(link|ideal|multibanco|boleto)|pm_card_(visa|chargeDeclined(InsufficientFunds|StolenCard)?"
+                    + "|threeDSecure2Required|pendingRefund|refundFail|createDispute(Inquiry)?|savedElsewhere|declined|flaky|lost_reply|slow)");
     private static final Pattern TOKEN = Pattern.compile("ctoken_(.+)_[A-Za-z0-9]+");
     private static final Map<String, String> DECLINE_CODES = Map.of(
             "pm_card_declined", "generic_decline",
@@ -67,9 +67,9 @@ record FakeMethod(String id) {
                     .putObject("redirect_to_url")
                     .put("return_url", returnUrl)
                     .put("url", page);
-        } else if (type().equals("multibanco")) {
-            action.put("type", "multibanco_display_details")
-                    .putObject("multibanco_display_details")
+        } else if (type().matches("multibanco|boleto")) {
+            action.put("type", type() + "_display_details")
+                    .putObject(type() + "_display_details")
                     .put("hosted_voucher_url", page);
         }
         return action.isEmpty() ? null : action;

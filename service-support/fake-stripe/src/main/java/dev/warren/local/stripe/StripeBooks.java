@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code pm_card_visa} succeeds, and {@code pm_card_chargeDeclined} is declined
  *   <li>{@code pm_card_threeDSecure2Required} waits for the customer, and a {@link #debit} for the bank; {@code pm_sepa_debit} lacks its mandate
  *   <li>{@code pm_card_pendingRefund} has refunds that wait for the bank, and the first refund of {@code pm_card_refundFail} fails once it has succeeded
- *   <li>{@code pm_card_createDispute} is disputed at once
+ *   <li>{@code pm_card_createDispute} is disputed at once, and {@code pm_card_createDisputeInquiry} gets an inquiry, which allows refunds
+ *   <li>{@code pm_boleto} shows a voucher, and cannot be refunded
  *   <li>{@code pm_card_savedElsewhere} is saved for a customer of whom nothing is known
  *   <li>{@code pm_card_chargeDeclinedInsufficientFunds} and {@code pm_card_chargeDeclinedStolenCard} are declined with those codes
  *   <li>{@code pm_ideal} redirects the customer, {@code pm_multibanco} shows a voucher, and {@code pm_link} lacks its mandate
@@ -45,6 +46,7 @@ public final class StripeBooks {
     private final FakeIntents intents;
     private final StripeObjects objects;
     private final FakeSearch search;
+    private boolean isBalanceLow;
 
     /**
      * Money that has moved, or finally has not.
@@ -107,33 +109,64 @@ public final class StripeBooks {
     }
 
     private void disputeIfDue(ObjectNode intent) {
-        if (text(intent, "payment_method").endsWith("createDispute")) {
-            var dispute = about(
-                    intent, objects.made("du", "dispute"), intent.path("amount").asLong());
-            dispute.putObject("evidence_details")
-                    .put("due_by", clock.instant().plus(Duration.ofDays(9)).getEpochSecond());
-            objects.enter(dispute, "needs_response", "charge.dispute.created");
+        String method = text(intent, "payment_method");
+        if (method.contains("createDispute")) {
+            openDispute(text(intent, "id"), method.endsWith("Inquiry"));
         }
+    }
+
+    /**
+     * Disputes the whole amount of a payment, as the customer's bank would.
+     *
+     * @param isInquiry whether the bank only asks. If the shop fails to satisfy it, the inquiry becomes a chargeback
+     * @return the ID of the dispute
+     */
+    public synchronized String openDispute(String intentId, boolean isInquiry) {
+        ObjectNode intent = objects.get(intentId);
+        ObjectNode dispute = about(
+                intent, objects.made("du", "dispute"), intent.path("amount").asLong());
+        dispute.putObject("evidence_details")
+                .put("due_by", clock.instant().plus(Duration.ofDays(9)).getEpochSecond());
+        enterDispute(dispute, isInquiry ? "warning_needs_response" : "needs_response", "charge.dispute.created");
+        return text(dispute, "id");
+    }
+
+    private void enterDispute(ObjectNode dispute, String status, String event) {
+        objects.enter(dispute.put("is_charge_refundable", status.matches("warning_.*|won")), status, event);
+    }
+
+    /** While the balance is low, the refund of a card waits until {@link #decide} ends it, and any other one fails. */
+    public synchronized void lowBalance(boolean isLow) {
+        isBalanceLow = isLow;
     }
 
     private Reply refund(ObjectNode intent, Map<String, String> form) {
         long left = intent.path("amount").asLong()
                 - returned(intent).mapToLong(it -> it.path("amount").asLong()).sum();
         long amount = Long.parseLong(form.getOrDefault("amount", Long.toString(left)));
-        if (objects.of("dispute", intent).anyMatch(it -> !text(it, "status").equals("won"))) {
+        if (objects.of("dispute", intent).anyMatch(it -> text(it, "status").matches("needs_response|under_review|lost"))) {
             return Reply.invalid("charge_disputed");
         }
         if (!text(intent, "status").equals("succeeded") || amount < 1 || amount > left) {
             return Reply.invalid(left == 0 ? "charge_already_refunded" : "amount_too_large");
         }
         String method = text(intent, "payment_method");
+        if (method.equals("pm_boleto")) {
+            return Reply.invalid("charge_not_refundable");
+        }
+        if (isBalanceLow && !method.startsWith("pm_card")) {
+            return Reply.invalid("balance_insufficient");
+        }
         var refund = about(intent, withMetadata(objects.made("re", "refund"), form), amount)
                 .put(
                         "doomed",
                         method.endsWith("refundFail")
                                 && objects.of("refund", intent).findAny().isEmpty());
+        if (isBalanceLow) {
+            refund.put("pending_reason", "insufficient_funds");
+        }
         Reply pending = objects.enter(refund, "pending", "refund.created");
-        if (!method.endsWith("pendingRefund")) {
+        if (!method.endsWith("pendingRefund") && !isBalanceLow) {
             objects.enter(refund, "succeeded", "refund.updated");
         }
         return pending;
@@ -169,7 +202,7 @@ public final class StripeBooks {
     public synchronized void updateDispute(String id, String status, @Nullable Instant dueBy) {
         ObjectNode dispute = objects.get(id);
         dispute.putObject("evidence_details").put("due_by", dueBy == null ? null : dueBy.getEpochSecond());
-        objects.enter(dispute, status, "charge.dispute.updated");
+        enterDispute(dispute, status, "charge.dispute.updated");
     }
 
     /** Where the customer returns from the page of this intent; empty unless it waits for a redirect. */
@@ -198,11 +231,21 @@ public final class StripeBooks {
         switch (text(it, "object")) {
             case "refund" ->
                 objects.enter(
-                        it.put("doomed", false),
+                        it.put("doomed", false).putNull("pending_reason"),
                         arrives ? "succeeded" : "failed",
                         arrives ? "refund.updated" : "refund.failed");
-            case "dispute" -> objects.enter(it, succeeds ? "won" : "lost", "charge.dispute.closed");
+            case "dispute" -> decideDispute(it, succeeds);
             default -> intents.decide(it, succeeds);
+        }
+    }
+
+    private void decideDispute(ObjectNode dispute, boolean isWon) {
+        if (!text(dispute, "status").startsWith("warning_")) {
+            enterDispute(dispute, isWon ? "won" : "lost", "charge.dispute.closed");
+        } else if (isWon) {
+            enterDispute(dispute, "warning_closed", "charge.dispute.closed");
+        } else {
+            enterDispute(dispute, "needs_response", "charge.dispute.updated");
         }
     }
 

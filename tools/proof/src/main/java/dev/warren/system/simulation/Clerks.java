@@ -121,7 +121,7 @@ final class Clerks {
 
     private void retry(OrderId order, Process<OrderId, Payment, PaymentInput, ProviderCall> edge) {
         isRetrying = true;
-        submit(new PaymentInput.RetryAsked(order, null), edge).whenComplete((payment, failure) -> isRetrying = false);
+        submit(new PaymentInput.RetryAsked(order), edge).whenComplete((payment, failure) -> isRetrying = false);
     }
 
     private static <S, I> CompletableFuture<S> submit(I command, Process<OrderId, S, I, ?> edge) {
