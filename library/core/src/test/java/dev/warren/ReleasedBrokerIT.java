@@ -68,7 +68,8 @@ class ReleasedBrokerIT {
         "FORMAT_10, false",
         "FORMAT_10_WITH_ADDITIONS, true",
         "FORMAT_10_WITH_ADDITIONS, false",
-        // Formats 11 to 13 have the same topology, consumers and outbox, so the latest stands for all three.
+        // Formats 11 to 13 have the same topology, consumers and outbox, so the last stands for all three.
+        "FORMAT_13, true",
         "LATEST, true",
         "LATEST, false"
     })

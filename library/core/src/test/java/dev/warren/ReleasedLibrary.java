@@ -24,7 +24,8 @@ enum ReleasedLibrary {
     FORMAT_10_WITH_ADDITIONS("10-with-additions"),
     FORMAT_11("11"),
     FORMAT_12("12"),
-    LATEST("13");
+    FORMAT_13("13"),
+    LATEST("16");
 
     private final Path folder;
 

@@ -71,7 +71,7 @@ class ReplyMatchingIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "LATEST"})
+    @EnumSource(names = {"FORMAT_10", "FORMAT_10_WITH_ADDITIONS", "FORMAT_11", "FORMAT_12", "FORMAT_13"})
     void the_option_applies_to_the_instances_that_a_release_has_left_in_flight(ReleasedLibrary release)
             throws Exception {
         leaveInFlight(release);
@@ -98,7 +98,7 @@ class ReplyMatchingIT {
 
     @Test
     void instances_that_format_13_has_started_by_key_finish_by_key() throws Exception {
-        leaveInFlight(ReleasedLibrary.LATEST);
+        leaveInFlight(ReleasedLibrary.FORMAT_13);
         Warren warren = workshop.start(service(List.of(PAYMENT, PURCHASE, SURCHARGE, INVOICE)));
         // The rule must survive a write of this release.
         warren.sagas().retry("invoice", "paid", "send", "operator");
@@ -114,7 +114,7 @@ class ReplyMatchingIT {
 
     @Test
     void instances_that_format_13_has_started_by_command_finish_so_without_the_option() throws Exception {
-        leaveInFlight(ReleasedLibrary.LATEST, "by command");
+        leaveInFlight(ReleasedLibrary.FORMAT_13, "by command");
         // Once the saga changes, nothing shows that it had the option.
         var changed = PURCHASE.sleep("rest", ofDays(1));
         assertThatThrownBy(() -> workshop.start(service(List.of(PAYMENT, changed, SURCHARGE, INVOICE))))

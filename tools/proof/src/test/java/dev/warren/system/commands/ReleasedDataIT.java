@@ -134,6 +134,16 @@ class ReleasedDataIT {
         for (JsonNode request : expected.path("answers that still hold all this")) {
             assertContains(orders.read(request.get("path").asText()), request.get("answer"));
         }
+        for (JsonNode request : expected.path("further answers")) {
+            assertContains(orders.read(request.get("path").asText()), request.get("answer"));
+        }
+        for (JsonNode request : expected.path("requests that return their first result")) {
+            assertThat(repeat(request).expect(202).get("id")).as("%s", request).isEqualTo(request.get("id"));
+        }
+        for (var order : expected.path("orders with refunds, returns or shipments").properties()) {
+            assertNothingHasMoved(order.getKey(), order.getValue());
+        }
+        assertExportIsUnchanged(expected.path("export"));
         for (var setting : expected.path("live settings").properties()) {
             assertThat(project.warren("settings", "list").lines())
                     .anyMatch(line -> line.contains(setting.getKey())
@@ -141,6 +151,35 @@ class ReleasedDataIT {
         }
         assertRefundIsRepeated(expected.at("/answers that still hold all this/payment-service"));
         assertCreditIsReleasedOnce(expected);
+    }
+
+    private Edge.Answer repeat(JsonNode request) throws IOException {
+        String path = request.get("path").asText();
+        if (request.get("method").asText().equals("PUT")) {
+            return orders.put(path, request.get("body"));
+        }
+        return request.has("body")
+                ? orders.post(path, request.get("body"), Map.of("Idempotency-Key", request.get("key").asText()))
+                : orders.post(path);
+    }
+
+    /** Some of these payments have a refund that the release withdrew, held back or settled with a chargeback. */
+    private void assertNothingHasMoved(String order, JsonNode released) {
+        assertContains(orders.read("/orders/" + order), released.get("order"));
+        assertContains(orders.read("/payments?orderId=" + order).at("/items/0/refunds"), released.get("refunds"));
+    }
+
+    /** On the day of the recording, the file also has the sales of the orders that were in progress. */
+    private void assertExportIsUnchanged(JsonNode export) {
+        if (!export.isMissingNode()) {
+            List<String> released =
+                    export.get("lines").valueStream().map(JsonNode::asText).toList();
+            await().ignoreException(IOException.class)
+                    .untilAsserted(() -> assertThat(orders.text(export.get("path").asText())
+                                    .lines()
+                                    .filter(line -> !line.matches("sale,.*,1\\.00")))
+                            .containsExactlyElementsOf(released));
+        }
     }
 
     /** {@code BY_CUSTOMER} also stood for the approval deadline, and for staff, which is recorded since format 8. */
