@@ -143,23 +143,35 @@ final class Checks {
 
     /** The value is not shown, because it may contain a password or a postal code. */
     static void webUrl(String field, @Nullable String url) {
-        if (url != null && !(URL.matcher(url).matches() && isWebUrl(url))) {
+        String fault = url == null ? null : faultOfWebUrl(url);
+        if (fault != null) {
             throw new InvalidFieldException(
-                    field,
-                    "must be an http or https URL such as https://example.org/track/1, without a user name or password,"
-                            + " and with at most 2000 ASCII characters");
+                    field, "must be an http or https URL such as https://example.org/track/1, but " + fault);
         }
     }
 
-    private static boolean isWebUrl(String text) {
+    /** Names the fault without the URL, which may hold a password. */
+    private static @Nullable String faultOfWebUrl(String text) {
+        URI url;
         try {
-            var url = new URI(text);
-            return ("http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme()))
-                    && url.getHost() != null
-                    && url.getRawUserInfo() == null;
+            url = new URI(text);
         } catch (URISyntaxException malformed) {
-            return false;
+            int at = malformed.getIndex();
+            return at >= 0 && at < text.length()
+                    ? "cannot have %s at position %s. Percent-encode it"
+                            .formatted(shown(Character.toString(text.codePointAt(at))), at + 1)
+                    : "is incomplete";
         }
+        if (!"http".equalsIgnoreCase(url.getScheme()) && !"https".equalsIgnoreCase(url.getScheme())) {
+            return "does not begin with http:// or https://";
+        }
+        if (url.getHost() == null) {
+            return "has no valid host name. A host name has only ASCII letters, digits, hyphens and dots";
+        }
+        if (url.getRawUserInfo() != null) {
+            return "has a user name or password";
+        }
+        return URL.matcher(text).matches() ? null : "is not at most 2000 ASCII characters. Percent-encode the others";
     }
 
     static void token(String field, @Nullable String value) {

@@ -164,7 +164,7 @@ public final class Fixtures {
         var returned = List.of(new ReturnedUnits(1, "TEA", 1, true, refund));
         History history = History.NONE
                 .with(new History.Shipment(1, 4, START, shipped, Tracking.NONE, 0, request))
-                .with(new History.Return(1, 5, START, returned, true, refund, "sam", request));
+                .with(new History.Return(1, 5, START, returned, true, refund, "sam", request, null));
         return new Order.Confirmed(aPurchaseOf(lines), after(5).with(history), START, null);
     }
 }

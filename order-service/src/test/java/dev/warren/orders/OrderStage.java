@@ -2,6 +2,7 @@ package dev.warren.orders;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.events.OrderEvent.AddressChanged;
 import dev.warren.events.OrderEvent.ItemsReturned;
@@ -20,7 +21,9 @@ import dev.warren.local.fixtures.FlowEvent;
 import dev.warren.local.fixtures.Stage;
 import dev.warren.messaging.Commands;
 import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.Purchase;
+import dev.warren.orders.saga.Submission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -124,11 +127,12 @@ final class OrderStage extends Stage {
         boolean wasCancelled = own.subList(0, index).stream().anyMatch(OrderStage::isCancellation);
         if (index == 0) {
             submit(new OrderInput.PlaceOrder(purchase(event, scene)), scene);
-        } else if (amendment(order, event, scene) instanceof OrderInput.Amendment command) {
+        } else if (amendment(order, event, scene) instanceof OrderInput.Change command) {
             submit(command, scene);
         } else if (event.isA("order.fulfilled")) {
-            // It is ignored if the shipment or return before it has fulfilled the order.
-            submit(new OrderInput.FulfillOrder(order), scene);
+            if (!isFulfilledBy(own.get(index - 1))) {
+                submit(new OrderInput.FulfillOrder(order, Submission.of(null, event.sequence() - 1)), scene);
+            }
         } else if (isCancellation(event) && !wasCancelled) {
             cancel(order, event, scene);
         } else if (isCancellation(event) || !wasCancelled) {
@@ -138,6 +142,11 @@ final class OrderStage extends Stage {
             }
             submit(new OrderInput.ResendRequest(order), scene);
         }
+    }
+
+    private static boolean isFulfilledBy(FlowEvent previous) {
+        JsonNode articles = previous.data().at("/units/articles");
+        return !articles.isEmpty() && articles.findValues("open").stream().allMatch(it -> it.asInt() == 0);
     }
 
     /** The first event lacks most details of the purchase, so they come from the first event that has them. */
@@ -165,12 +174,12 @@ final class OrderStage extends Stage {
     }
 
     /** Returns the command that causes this event, or null if no amendment does. */
-    private static OrderInput.Amendment amendment(OrderId order, FlowEvent event, Scene scene) {
+    private static OrderInput.Change amendment(OrderId order, FlowEvent event, Scene scene) {
         long version = event.sequence() - 1;
         return switch (read(event)) {
             case AddressChanged it -> new OrderInput.ChangeAddress(order, addressId(event, scene));
             case ShipmentCorrected it -> new OrderInput.CorrectShipment(order, it.shipment(), it.tracking());
-            case OrderShipped it -> new OrderInput.Ship(order, units(event), it.tracking(), event.id(), version);
+            case OrderShipped it -> new OrderInput.Ship(order, units(event), it.tracking(), Submission.of(event.id(), version));
             case ItemsReturned it -> {
                 List<Boolean> kinds = it.items().stream()
                         .filter(item -> item.sku() != null)
@@ -178,8 +187,7 @@ final class OrderStage extends Stage {
                         .distinct()
                         .toList();
                 Boolean shipped = kinds.size() == 1 ? kinds.getFirst() : null;
-                yield new OrderInput.ReturnItems(
-                        order, units(event), it.restock(), shipped, event.id(), version, Provider.SIMULATED, null);
+                yield new OrderInput.ReturnItems(order, units(event), it.restock(), shipped, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of(event.id(), version));
             }
             default -> null;
         };
@@ -214,7 +222,7 @@ final class OrderStage extends Stage {
                     "update orders set deadline = now() - interval '1 hour' where id = '%s' and deadline is not null"
                             .formatted(order));
         } else if (cancellation.data().path("byStaff").asBoolean()) {
-            submit(new OrderInput.CancelOrder(order), scene);
+            submit(new OrderInput.CancelOrder(order, true, true, Submission.PLAIN), scene);
         } else {
             submit(new OrderInput.CancelOwnOrder(order, Duration.ofDays(1)), scene);
         }

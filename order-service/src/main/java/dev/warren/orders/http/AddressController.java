@@ -1,24 +1,21 @@
 package dev.warren.orders.http;
 
+import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.problem.Codes;
-import dev.warren.edge.problem.Ids;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.Address;
 import dev.warren.events.OrderEvent.OrderPlaced;
-import dev.warren.events.OrderId;
-import dev.warren.messaging.Commands;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.orders.customers.DeliveryAddresses;
-import dev.warren.orders.placing.AddressRequest;
-import dev.warren.orders.saga.Amendments;
+import dev.warren.orders.placing.AddressChange;
+import dev.warren.orders.saga.Changes;
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.ChangeAddress;
 import dev.warren.orders.saga.OrderStatus;
-import dev.warren.orders.storage.Orders;
 import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Body;
@@ -31,14 +28,11 @@ import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import java.sql.SQLException;
-import java.time.Clock;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and corrects the delivery address of an order. It is personal data, so no other response contains it. */
 @Controller("/orders")
@@ -46,29 +40,16 @@ import org.slf4j.LoggerFactory;
 @ExecuteOn(TaskExecutors.BLOCKING)
 class AddressController {
 
-    private static final Logger log = LoggerFactory.getLogger(AddressController.class);
-
-    private final Commands<OrderInput, Order> commands;
-    private final Orders orders;
+    private final ChangeRequests requests;
     private final DeliveryAddresses addresses;
-    private final OrderViews views;
-    private final Clock clock;
 
-    AddressController(
-            Commands<OrderInput, Order> commands,
-            Orders orders,
-            DeliveryAddresses addresses,
-            OrderViews views,
-            Clock clock) {
-        this.commands = commands;
-        this.orders = orders;
+    AddressController(ChangeRequests requests, DeliveryAddresses addresses) {
+        this.requests = requests;
         this.addresses = addresses;
-        this.views = views;
-        this.clock = clock;
     }
 
     /**
-     * Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+     * Returns the delivery address of an order. The warehouse's role gets only that of an order to ship.
      *
      * <p>The response is 503 while user-service, which stores the addresses, is unavailable. If a restore has lost the
      * address, the response is 410 as after an erasure, and the address can be entered again.
@@ -79,7 +60,10 @@ class AddressController {
     @ApiResponse(responseCode = "404", description = "There is no such order, or it has no address.")
     @ApiResponse(responseCode = "410", description = "The address has been erased with its customer.")
     HttpResponse<Address> deliveryAddress(String id, Caller caller) throws SQLException {
-        Order order = find(id, caller);
+        Order order = requests.find(id, caller);
+        if (caller.isWarehouse() && (order.status() != OrderStatus.CONFIRMED || order.fulfilledAt() != null)) {
+            throw ProblemException.notFound("order to ship", id);
+        }
         if (order.addressId() == null) {
             throw ProblemException.notFound("address of order", id);
         }
@@ -92,45 +76,57 @@ class AddressController {
     /**
      * Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the
      * order's {@code deliveryCountry}, so an order with {@code ZZ} cannot get one. Repeating the request has no further
-     * effect.
+     * effect. A customer cannot change the region or the postal code of an order that the shop's backend placed,
+     * because its tax may depend on them.
      *
      * <p>A change publishes {@code order.address-changed.v1}, raises the order's {@code version} and sends no email.
      */
     @Put("/{id}/address")
+    @UnlessChanged
     @ApiResponse(responseCode = "202", description = "The order has this address.", useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "409",
-            description = "The order has a shipment or no country, or is fulfilled or cancelled.")
+            description = "The order has another version (`ORDER_CHANGED`), a shipment or no country, or is fulfilled"
+                    + " or cancelled.")
     CompletionStage<HttpResponse<OrderView>> changeDeliveryAddress(
-            String id, Caller caller, @Body @Valid AddressRequest request) throws SQLException {
-        Order order = find(id, caller);
+            HttpRequest<?> http, String id, Caller caller, @Body @Valid AddressChange request) throws SQLException {
+        Order order = requests.find(id, caller);
         Address address = request.toAddress();
+        var submission = ChangeRequests.submission(http, null, request.expectedVersion(), caller);
         // A dry run with a new ID, so that a refused request stores no personal data.
-        var anyChange = new ChangeAddress(order.id(), UUID.randomUUID());
-        if (Amendments.decide(order, anyChange, clock.instant()) instanceof Contradiction<Order, Void> refusal) {
+        var anyChange = new ChangeAddress(order.id(), UUID.randomUUID(), submission);
+        if (Changes.decide(order, anyChange, order.progress().updatedAt())
+                instanceof Contradiction<Order, Void> refusal) {
             if (order.status() == OrderStatus.CANCELLED || !current(order).equals(Optional.of(address))) {
-                String sentence = refusal.reason().replaceFirst(Codes.CONFLICT + ": ", "");
-                throw new ProblemException(HttpStatus.CONFLICT, Codes.CONFLICT, sentence);
+                throw ChangeRequests.problem(refusal.reason());
             }
-            return CompletableFuture.completedFuture(accepted(order, caller));
+            return CompletableFuture.completedFuture(requests.accepted(order, caller));
         }
         requireSameCountry(order, address);
+        if (!caller.isStaff() && !order.purchase().byCustomer()) {
+            Optional<Address> current = current(order);
+            requireUnchanged("region", current.map(Address::region), address.region());
+            requireUnchanged("postalCode", current.map(Address::postalCode), address.postalCode());
+        }
         UUID addressId = addresses
                 .store(order.purchase().userId(), address)
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.BAD_REQUEST,
                         Codes.INVALID_VALUE,
                         "The customer of order " + id + " is erased or unknown, so no address can be stored"));
-        return commands.submit(new ChangeAddress(order.id(), addressId)).thenApply(changed -> {
-            if (caller.isStaff()) {
-                log.info("Staff action by {}: an address change for order {}", caller.name(), order.id());
-            }
-            return accepted(Objects.requireNonNull(changed), caller);
-        });
+        return requests.submit(new ChangeAddress(order.id(), addressId, submission), caller, "an address change");
     }
 
-    private HttpResponse<OrderView> accepted(Order order, Caller caller) {
-        return HttpResponse.accepted().body(views.withoutHold(order, caller));
+    /** Only the backend can calculate a tax, and one that was zero may not be zero elsewhere. */
+    private static void requireUnchanged(String field, Optional<String> stored, @Nullable String sent) {
+        if (!stored.equals(Optional.ofNullable(sent))) {
+            throw new ProblemException(
+                            HttpStatus.FORBIDDEN,
+                            "FORBIDDEN",
+                            field + " must stay as the shop has it, because the order's tax may depend on it. Ask the"
+                                    + " shop's support to change it")
+                    .at(field, null);
+        }
     }
 
     /** The order's tax and shipping costs were calculated for its country. */
@@ -156,11 +152,5 @@ class AddressController {
     private Optional<Address> current(Order order) {
         return Optional.ofNullable(order.addressId())
                 .flatMap(it -> addresses.find(order.purchase().userId(), it));
-    }
-
-    private Order find(String id, Caller caller) throws SQLException {
-        return orders.find(new OrderId(Ids.parse("id", id)), caller.only())
-                .filter(it -> !caller.isWarehouse() || it.status() == OrderStatus.CONFIRMED)
-                .orElseThrow(() -> ProblemException.notFound("order", id));
     }
 }

@@ -16,15 +16,13 @@ import dev.warren.edge.security.Roles;
 import dev.warren.events.InvalidFieldException;
 import dev.warren.events.OrderId;
 import dev.warren.messaging.Commands;
-import dev.warren.orders.placing.CheckoutRules;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
 import dev.warren.orders.placing.OrderRequest;
 import dev.warren.orders.placing.Placing;
 import dev.warren.orders.placing.Pricing;
+import dev.warren.orders.saga.History;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
-import dev.warren.orders.saga.OrderInput.CancelOrder;
-import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
 import dev.warren.orders.storage.OrderEvents;
 import dev.warren.orders.storage.Orders;
@@ -54,21 +52,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Places, changes and reads single orders. A command returns once it is stored. */
+/** Places and reads single orders. A command returns once it is stored. */
 @Controller("/orders")
 @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR})
 class OrderController {
-
-    private static final Logger log = LoggerFactory.getLogger(OrderController.class);
 
     private final Placing placing;
     private final Commands<OrderInput, Order> commands;
     private final Orders orders;
     private final OrderEvents events;
-    private final CheckoutRules rules;
     private final WaitPreference waitPreference;
     private final Outcomes outcomes;
     private final OrderViews views;
@@ -78,7 +71,6 @@ class OrderController {
             Commands<OrderInput, Order> commands,
             Orders orders,
             OrderEvents events,
-            CheckoutRules rules,
             WaitPreference waitPreference,
             Outcomes outcomes,
             OrderViews views) {
@@ -86,7 +78,6 @@ class OrderController {
         this.commands = commands;
         this.orders = orders;
         this.events = events;
-        this.rules = rules;
         this.waitPreference = waitPreference;
         this.outcomes = outcomes;
         this.views = views;
@@ -147,37 +138,6 @@ class OrderController {
                 .body(new PriceProblem(problem, changed.price));
     }
 
-    /**
-     * Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only
-     * until its {@code cancellableUntil}, and support and operators at any time.
-     *
-     * <p>The cancellation refunds all that remains of the payment, also for shipped units. The order keeps its
-     * shipments, its returns and its {@code fulfilledAt}, and shipped units do not go back into stock.
-     */
-    @Post("/{id}/cancel")
-    @Consumes(MediaType.ALL)
-    @ApiResponse(
-            responseCode = "202",
-            description = "The order is cancelled. Its credit is released and any payment is refunded asynchronously.",
-            useReturnTypeSchema = true)
-    @ApiResponse(responseCode = "409", description = "The customer can no longer cancel the order.")
-    @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<OrderView>> cancelOrder(String id, Caller caller) throws SQLException {
-        var order = new OrderId(Ids.parse("id", id));
-        // The owner of an order never changes, so this check cannot race the command.
-        if (caller.only().isPresent()) {
-            own(order, caller);
-            return accepted(caller, id, new CancelOwnOrder(order, rules.cancellationWindow()));
-        }
-        return accepted(caller, id, new CancelOrder(order, caller.author())).thenApply(response -> {
-            // The request is also accepted if the customer, an approver or a deadline cancelled the order first.
-            if (response.body().cancelledByStaff() && response.body().refusalCode() == null) {
-                log.info("Staff action by {}: a cancellation for order {}", caller.name(), order);
-            }
-            return response;
-        });
-    }
-
     /** Resends the request that the order is waiting on, with a new event id. */
     @Post("/{id}/resend")
     @Consumes(MediaType.ALL)
@@ -210,9 +170,10 @@ class OrderController {
     @Secured({Roles.CUSTOMER, Roles.SUPPORT, Roles.OPERATOR, Roles.READER})
     @ExecuteOn(TaskExecutors.BLOCKING)
     Page<OrderEventView> orderEvents(String id, PageRequest page, Caller caller) throws SQLException {
-        OrderId order = own(new OrderId(Ids.parse("id", id)), caller).id();
-        var lines = events.of(order, page.after(), caller.only().isEmpty(), page.limit() + 1);
-        return Page.of(lines, page, OrderEvents.Line::position).map(OrderEventView::of);
+        Order order = own(new OrderId(Ids.parse("id", id)), caller);
+        History authors = caller.isStaff() ? order.history() : History.NONE;
+        var lines = events.of(order.id(), page.after(), caller.only().isEmpty(), page.limit() + 1);
+        return Page.of(lines, page, OrderEvents.Line::position).map(it -> OrderEventView.of(it, authors));
     }
 
     private Order own(OrderId id, Caller caller) throws SQLException {

@@ -3,6 +3,7 @@ package dev.warren.orders.http;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.messaging.Occurrence;
 import dev.warren.messaging.Occurrence.Direction;
+import dev.warren.orders.saga.History;
 import dev.warren.orders.storage.OrderEvents;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param happenedAt when the event occurred, according to its publisher; null if an external publisher gave no time
  * @param handledAt when order-service consumed or published the event
  * @param traceId the trace id, 32 hexadecimal digits
+ * @param author who changed the address, shipped, corrected a shipment or entered a return; returned only to support and
+ *     operators
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)
@@ -29,9 +32,10 @@ record OrderEventView(
         long sequence,
         @Nullable Instant happenedAt,
         Instant handledAt,
-        String traceId) {
+        String traceId,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String author) {
 
-    static OrderEventView of(OrderEvents.Line line) {
+    static OrderEventView of(OrderEvents.Line line, History history) {
         Occurrence<?> event = line.event();
         return new OrderEventView(
                 event.eventId(),
@@ -40,6 +44,7 @@ record OrderEventView(
                 event.sequence(),
                 event.happenedAt(),
                 event.handledAt(),
-                event.traceId());
+                event.traceId(),
+                event.direction() == Direction.SAID ? history.authorOf(event.sequence()) : null);
     }
 }

@@ -46,10 +46,11 @@ import org.jspecify.annotations.Nullable;
  * @param confirmedAt when the order was confirmed, also if it was cancelled later; omitted if it was not, or if the
  *     time was not recorded
  * @param cancellableUntil the time until which the customer can cancel the confirmed order; omitted if the order is not
- *     confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window
+ *     confirmed, has a shipment, is fulfilled or has a return that withheld money, or if the shop has no cancellation
+ *     window
  * @param shippingHold why the confirmed order cannot be fulfilled now; otherwise omitted. Only GET returns it
  * @param cancelledBy the member of staff who cancelled the order; returned only to support and operators
- * @param version rises with each event of the order. Send it as {@code expectedVersion} with a shipment or a return
+ * @param version rises with each event of the order. Send it as {@code expectedVersion} with every change
  * @param locale the customer's language; omitted if the order has none
  * @param hasAddress true if the order was given a delivery address; otherwise omitted
  * @param refusedSku the article that an approver named in its refusal; otherwise omitted

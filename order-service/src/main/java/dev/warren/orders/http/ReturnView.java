@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number the number of the return within its order, from 1
  * @param restock whether the units went back into stock
- * @param refund what is owed for the units. Less is refunded if less remains of the payment
- * @param requestedBy the operator who entered it; returned only to support and operators
+ * @param worth what was paid for the units
+ * @param refund what is owed for the units: their worth, or what an operator chose. Less is refunded if less
+ *     remains of the payment
+ * @param requestedBy the member of staff who entered it; returned only to support and operators
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -24,11 +26,13 @@ record ReturnView(
         Instant returnedAt,
         List<ReturnedUnits> items,
         boolean restock,
+        Money worth,
         Money refund,
         @Nullable String requestedBy) {
 
     static ReturnView of(History.Return it, boolean isForStaff) {
+        Money worth = Money.total(it.items().stream().map(ReturnedUnits::amount).toList());
         return new ReturnView(
-                it.number(), it.at(), it.items(), it.restock(), it.refund(), isForStaff ? it.author() : null);
+                it.number(), it.at(), it.items(), it.restock(), worth, it.refund(), isForStaff ? it.author() : null);
     }
 }

@@ -1,9 +1,10 @@
 package dev.warren.orders.http;
 
-import static dev.warren.orders.http.AmendmentRequests.KEY;
-import static dev.warren.orders.http.AmendmentRequests.required;
+import static dev.warren.orders.http.ChangeRequests.KEY;
+import static dev.warren.orders.http.ChangeRequests.required;
 import static dev.warren.orders.placing.OrderRequest.PRESENT;
 
+import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.security.Caller;
@@ -12,6 +13,10 @@ import dev.warren.events.OrderLines;
 import dev.warren.events.Provider;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput.ReturnItems;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
+import dev.warren.orders.saga.Rejection;
+import dev.warren.orders.saga.Returns;
+import dev.warren.orders.shipping.ShippingHolds;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -31,19 +36,22 @@ import jakarta.validation.constraints.Size;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 
 /** Takes shipped units back, and cancels single units. A command returns once it is stored. */
 @Controller("/orders")
-@Secured(Roles.OPERATOR)
+@Secured({Roles.SUPPORT, Roles.OPERATOR})
 @ExecuteOn(TaskExecutors.BLOCKING)
 class ReturnsController {
 
-    private final AmendmentRequests requests;
+    private final ChangeRequests requests;
+    private final ShippingHolds holds;
     private final Provider provider;
 
-    ReturnsController(AmendmentRequests requests, Provider provider) {
+    ReturnsController(ChangeRequests requests, ShippingHolds holds, Provider provider) {
         this.requests = requests;
+        this.holds = holds;
         this.provider = provider;
     }
 
@@ -53,7 +61,9 @@ class ReturnsController {
      * @param items the units of goods, and any line for shipping or a fee that is refunded too
      * @param restock whether the units can be sold again
      * @param shipped true to return shipped units, and false to cancel open ones; required if a line is partly shipped
-     * @param expectedVersion the {@code version} that the order must have
+     * @param refund what to refund, from zero to the units' worth, which is the default; required once money has gone
+     *     back without naming units; only for operators
+     * @param expectedVersion the {@code version} that the order must have; required, unless {@code If-Match} has it
      */
     @Introspected
     record NewReturn(
@@ -62,7 +72,30 @@ class ReturnsController {
 
             @NotNull(message = PRESENT) Boolean restock,
             @Nullable Boolean shipped,
-            @NotNull(message = PRESENT) Long expectedVersion) {}
+            @Nullable Money refund,
+            @Nullable Long expectedVersion) {}
+
+    /**
+     * The units of a return that is not entered yet.
+     *
+     * @param items the units of goods, and any line for shipping or a fee
+     * @param shipped true for shipped units, and false for open ones; required if a line is partly shipped
+     */
+    @Introspected
+    record PlannedReturn(
+            @NotNull(message = PRESENT) @Size(min = 1, max = OrderLines.MOST_LINES)
+            List<@NotNull(message = PRESENT) @Valid UnitsRequest> items,
+
+            @Nullable Boolean shipped) {}
+
+    /**
+     * What a return would refund.
+     *
+     * @param worth what was paid for the units. Less is refunded if less remains of the payment
+     * @param unassigned what has gone back without naming units. Unless it is zero, the return needs {@code refund}
+     */
+    @Introspected
+    record ReturnPreview(Money worth, Money unassigned) {}
 
     /**
      * Returns shipped units of a confirmed order, or cancels open ones. What was paid for them is refunded
@@ -73,13 +106,17 @@ class ReturnsController {
      * named, because it is refunded with the lines that it covers. An amount that the provider cannot represent is
      * carried over to the next return, so returning every line refunds exactly the total.
      *
-     * <p>A key belongs to one order, and never expires. An order can have 50 returns. If nothing was shipped, its last
-     * open unit cannot be cancelled in this way: cancel the order instead.
+     * <p>A key belongs to one order, and never expires. After 50 returns, each further one must take all remaining
+     * units of its lines. If nothing was shipped or withheld, the last open unit cannot be cancelled in this way: cancel
+     * the order instead.
+     *
+     * <p>Support can only cancel open units of goods, and cannot set {@code refund}. While payment-service is
+     * unavailable, a paid order can have no return, and the response is 503.
      */
     @Post("/{id}/returns")
     @Idempotent
     @Parameter(name = KEY, in = ParameterIn.HEADER, required = true)
-    @Secured(Roles.OPERATOR)
+    @UnlessChanged
     @ApiResponse(
             responseCode = "202",
             description = "The return is recorded, and will be refunded.",
@@ -88,21 +125,44 @@ class ReturnsController {
     @ApiResponse(
             responseCode = "409",
             description = "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units"
-                    + " (`TOO_MANY_UNITS`), or a service must be upgraded first (`CONSUMER_OUTDATED`).")
+                    + " (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), or a service must be"
+                    + " upgraded first (`CONSUMER_OUTDATED`).")
     CompletionStage<HttpResponse<OrderView>> returnItems(
             HttpRequest<?> http, String id, Caller caller, @Body @Valid NewReturn body) throws SQLException {
         Order order = requests.find(id, caller);
         String key = required(
                 KEY, IdempotencyKeys.of(http), "so that a retry refunds nothing twice. Choose one key for each return");
+        var submission = ChangeRequests.submission(http, key, body.expectedVersion(), caller);
+        ChangeRequests.requireVersion(submission, "in a return. Send the version of the order");
         var command = new ReturnItems(
                 order.id(),
                 UnitsRequest.toUnits(body.items()),
                 body.restock(),
                 body.shipped(),
-                key,
-                body.expectedVersion(),
-                provider,
-                caller.author());
-        return requests.run(order, command, caller, "a return");
+                body.refund(),
+                new ReturnTerms(provider, caller.isOperator(), null),
+                submission);
+        return requests.run(
+                order,
+                command,
+                caller,
+                "a return",
+                () -> command.with(new ReturnTerms(provider, caller.isOperator(), holds.unassigned(order))));
+    }
+
+    /** Calculates what a return would refund, and changes nothing. It is 503 while payment-service is unavailable. */
+    @Post("/{id}/returns/preview")
+    @ApiResponse(responseCode = "200", description = "The amounts.", useReturnTypeSchema = true)
+    @ApiResponse(
+            responseCode = "409",
+            description = "The order is not confirmed, or has fewer such units (`TOO_MANY_UNITS`).")
+    ReturnPreview previewReturn(String id, Caller caller, @Body @Valid PlannedReturn body) throws SQLException {
+        Order order = requests.find(id, caller);
+        try {
+            Money worth = Returns.worth(order, UnitsRequest.toUnits(body.items()), body.shipped(), provider);
+            return new ReturnPreview(worth, holds.unassigned(order));
+        } catch (Rejection rejection) {
+            throw ChangeRequests.problem(rejection.reason());
+        }
     }
 }

@@ -27,6 +27,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param returnUrl the page to which the customer returns after authenticating the payment. It must be allowed by
  *     {@code orders.return-urls}, and it must not contain personal data; the shop's default if omitted
  * @param reference your own cart or order number. It need not be unique, and it must not contain personal data
- * @param locale the customer's language for emails, such as {@code de} or {@code de-DE}; the shop's if omitted
+ * @param locale the customer's language for emails, such as {@code de} or {@code de-DE}, in any case and
+ *     also with underscores; the shop's if omitted
  * @param charges shipping, fees and added tax. They are numbered after the items, and there can be 100 lines in all.
  *     A customer's token cannot set them
  * @param discounts an order with a discount can have 50 lines. A customer's token cannot set them
@@ -66,7 +68,7 @@ public record OrderRequest(
         @Nullable @Pattern(regexp = ApprovalEvent.REFERENCE, message = REFERENCE_RULE)
         String reference,
 
-        @Nullable @Pattern(regexp = OrderEvent.LOCALE, message = "must be a language tag such as \"de\" or \"de-DE\"")
+        @Nullable @Pattern(regexp = LANGUAGE_TAG, message = "must be a language tag such as \"de\" or \"de-DE\"")
         String locale,
 
         @Nullable @Valid AddressRequest deliveryAddress,
@@ -177,6 +179,17 @@ public record OrderRequest(
             @NotNull(message = PRESENT) Money amount,
             @Nullable @Min(1) @Max(OrderLines.MOST_LINES) Integer line) {}
 
+    /** The form of {@link OrderEvent#LOCALE} as people and POSIX write it. */
+    private static final String LANGUAGE_TAG = "[A-Za-z]{2,3}([-_][A-Za-z]{4})?([-_]([A-Za-z]{2}|[0-9]{3}))?";
+
+    /** Returns the locale as events have it. A tag in that form is kept, because the JDK replaces outdated codes. */
+    @Nullable
+    String languageTag() {
+        return locale == null || locale.matches(OrderEvent.LOCALE)
+                ? locale
+                : Locale.forLanguageTag(locale.replace('_', '-')).toLanguageTag();
+    }
+
     List<Charge> allCharges() {
         return Objects.requireNonNullElse(charges, List.of());
     }
@@ -206,7 +219,7 @@ public record OrderRequest(
      */
     Purchase toPurchase(OrderId id, @Nullable String idempotencyKey, List<Item> priced) {
         List<OrderLine> lines = LineBuilder.build(priced, allCharges(), allDiscounts());
-        return new Purchase(placement(id, lines), idempotencyKey, reference, lines, locale, null);
+        return new Purchase(placement(id, lines), idempotencyKey, reference, lines, languageTag(), null);
     }
 
     private Placement placement(OrderId id, List<OrderLine> lines) {

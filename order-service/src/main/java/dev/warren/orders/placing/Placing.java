@@ -115,21 +115,21 @@ public final class Placing {
         Purchase purchase = request.toPurchase(new OrderId(ids.generate()), key, items);
         LineBuilder.requireRatesOfCharges(purchase.lines());
         pricing.requirePayable(purchase.total());
+        UUID address = null;
         if (request.deliveryAddress() != null) {
             // This comes after all other checks, so that a refused order leaves no personal data.
-            purchase = withAddress(purchase, request.deliveryAddress());
+            address = store(purchase, request.deliveryAddress());
         } else if (purchase.total().isZero()) {
             // The credit step rejects unknown users, but a free order skips it.
             customers.requireKnown(request.userId()).join();
         }
-        return purchase;
+        return purchase.completed(address, isCustomer);
     }
 
-    private Purchase withAddress(Purchase it, AddressRequest address) {
-        UUID id = addresses
+    private UUID store(Purchase it, AddressRequest address) {
+        return addresses
                 .store(it.userId(), address.toAddress())
                 .orElseThrow(() -> ProblemException.invalid(
                         "userId", it.userId().value(), "must be a registered user but was " + it.userId()));
-        return new Purchase(it.placed(), it.idempotencyKey(), it.reference(), it.exactLines(), it.locale(), id);
     }
 }

@@ -126,7 +126,8 @@ final class Events {
                 taken.restock(),
                 taken.refund(),
                 StockCounts.of(it),
-                order.reference());
+                order.reference(),
+                taken.unassigned());
     }
 
     static OrderEvent addressChanged(Order it) {

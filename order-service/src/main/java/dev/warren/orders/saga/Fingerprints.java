@@ -28,7 +28,8 @@ final class Fingerprints {
     }
 
     static UUID of(ReturnItems command) {
-        return hash(text(items(command.items())) + text(command.restock()) + text(command.shipped()));
+        String refund = command.refund() == null ? "" : text(command.refund());
+        return hash(text(items(command.items())) + text(command.restock()) + text(command.shipped()) + refund);
     }
 
     private static @Nullable String items(@Nullable List<Units> items) {

@@ -147,9 +147,11 @@ public sealed interface Order {
             this(purchase, progress, progress.updatedAt(), null);
         }
 
-        /** Returns the end of the customer's right to cancel, or null if goods have left or there is no window. */
+        /** Returns the end of the customer's right to cancel, or null if the customer has no such right. */
         public @Nullable Instant cancellableUntil(Duration window) {
-            return hasShipped() || confirmedAt == null || window.isZero() ? null : confirmedAt.plus(window);
+            return confirmedAt == null || window.isZero() || hasShipped() || Returns.withheld(this).isPositive()
+                    ? null
+                    : confirmedAt.plus(window);
         }
 
         Confirmed fulfilled(Instant now) {

@@ -28,14 +28,22 @@ public sealed interface OrderInput {
         }
     }
 
+    /** A request of a person or a program to change an order. {@link Changes} decides on it. */
+    sealed interface Change extends OrderInput {
+
+        Submission submission();
+    }
+
     /**
-     * Support or an operator cancels the order, which is always allowed.
+     * Support or an operator cancels the order.
      *
-     * @param author the name in their token; null in an unsecured shop
+     * @param refundShipped whether an operator means to refund the shipped units that have not come back
+     * @param refundWithheld whether an operator means to refund what the returns have withheld
      */
-    record CancelOrder(OrderId orderId, @Nullable String author) implements OrderInput {
+    record CancelOrder(OrderId orderId, boolean refundShipped, boolean refundWithheld, Submission submission)
+            implements Change {
         public CancelOrder(OrderId orderId) {
-            this(orderId, null);
+            this(orderId, false, false, Submission.PLAIN);
         }
     }
 
@@ -44,12 +52,18 @@ public sealed interface OrderInput {
      *
      * @param window for how long after the confirmation that is allowed
      */
-    record CancelOwnOrder(OrderId orderId, Duration window) implements OrderInput {}
+    record CancelOwnOrder(OrderId orderId, Duration window, Submission submission) implements Change {
+        public CancelOwnOrder(OrderId orderId, Duration window) {
+            this(orderId, window, Submission.PLAIN);
+        }
+    }
 
-    record FulfillOrder(OrderId orderId) implements OrderInput {}
-
-    /** A command that adds to the order's {@link History}. {@link Amendments} decides on it. */
-    sealed interface Amendment extends OrderInput {}
+    /** Marks all open units as shipped, without a shipment. */
+    record FulfillOrder(OrderId orderId, Submission submission) implements Change {
+        public FulfillOrder(OrderId orderId) {
+            this(orderId, Submission.PLAIN);
+        }
+    }
 
     /** Some units of a line, which is named by either its number or its SKU. */
     record Units(@Nullable Integer line, @Nullable String sku, int quantity) {}
@@ -58,41 +72,52 @@ public sealed interface OrderInput {
      * Records a shipment.
      *
      * @param items null for all open units
-     * @param key the idempotency key, or null
-     * @param expectedVersion the sequence that the order must have, or null for any
      */
-    record Ship(
-            OrderId orderId,
-            @Nullable List<Units> items,
-            Tracking tracking,
-            @Nullable String key,
-            @Nullable Long expectedVersion)
-            implements Amendment {}
+    record Ship(OrderId orderId, @Nullable List<Units> items, Tracking tracking, Submission submission)
+            implements Change {}
 
     /** Replaces the tracking of the shipment with this number. */
-    record CorrectShipment(OrderId orderId, int number, Tracking tracking) implements Amendment {}
+    record CorrectShipment(OrderId orderId, int number, Tracking tracking, Submission submission) implements Change {
+        public CorrectShipment(OrderId orderId, int number, Tracking tracking) {
+            this(orderId, number, tracking, Submission.PLAIN);
+        }
+    }
 
     /**
      * Takes shipped units back, or cancels open ones.
      *
      * @param shipped true for shipped units, false for open ones, and null for the one kind that each line has
-     * @param key the idempotency key
-     * @param expectedVersion the sequence that the order must have
-     * @param provider determines the amounts that can be refunded
-     * @param author the name in the operator's token; null in an unsecured shop
+     * @param refund what an operator chose to refund; null for what the units are worth
      */
     record ReturnItems(
             OrderId orderId,
             List<Units> items,
             boolean restock,
             @Nullable Boolean shipped,
-            String key,
-            long expectedVersion,
-            Provider provider,
-            @Nullable String author)
-            implements Amendment {}
+            @Nullable Money refund,
+            ReturnTerms terms,
+            Submission submission)
+            implements Change {
 
-    record ChangeAddress(OrderId orderId, UUID addressId) implements Amendment {}
+        public ReturnItems with(ReturnTerms other) {
+            return new ReturnItems(orderId, items, restock, shipped, refund, other, submission);
+        }
+    }
+
+    /**
+     * What a return depends on besides its order and its request.
+     *
+     * @param provider determines the amounts that can be refunded
+     * @param byOperator false for support, who may only cancel open units
+     * @param unassigned what has gone back of the payment without naming units; null until payment-service has replied
+     */
+    record ReturnTerms(Provider provider, boolean byOperator, @Nullable Money unassigned) {}
+
+    record ChangeAddress(OrderId orderId, UUID addressId, Submission submission) implements Change {
+        public ChangeAddress(OrderId orderId, UUID addressId) {
+            this(orderId, addressId, Submission.PLAIN);
+        }
+    }
 
     /**
      * Publishes an event again, because it or its reply may be lost.

@@ -1,8 +1,6 @@
 package dev.warren.orders.saga;
 
 import static dev.warren.events.ApprovalEvent.TIMEOUT;
-import static dev.warren.events.CancellationReason.BY_CUSTOMER;
-import static dev.warren.events.CancellationReason.BY_STAFF;
 import static dev.warren.events.CancellationReason.CREDIT_TIMEOUT;
 import static dev.warren.events.CancellationReason.PAYMENT_ABANDONED;
 import static dev.warren.events.CancellationReason.PAYMENT_DECLINED;
@@ -22,18 +20,15 @@ import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
-import dev.warren.orders.saga.OrderInput.Amendment;
+import dev.warren.orders.saga.OrderInput.Change;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.ApprovalGranted;
 import dev.warren.orders.saga.OrderInput.ApprovalRefused;
-import dev.warren.orders.saga.OrderInput.CancelOrder;
-import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
 import dev.warren.orders.saga.OrderInput.CreditReserved;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.EarlierEvent;
-import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentChargedBack;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
@@ -94,10 +89,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PlaceOrder order -> place(order.purchase(), now);
                     case Answer answer -> impossible(answer, "there is no such order");
                     case Verdict verdict -> impossible(verdict, "there is no such order");
-                    case CancelOrder unknown -> ignore();
-                    case CancelOwnOrder unknown -> ignore();
-                    case FulfillOrder unknown -> ignore();
-                    case Amendment unknown -> ignore();
+                    case Change unknown -> ignore();
                     case ResendRequest unknown -> ignore();
                     case DeadlinePassed unknown -> ignore();
                 };
@@ -107,14 +99,11 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         afterCreditCheck(it.purchase(), it.progress().next(now), now);
                     case CreditRefused answer -> cancelWithoutCredit(it, answer, now);
                     case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, command, RELEASE, now);
-                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE, now);
-                    case Amendment command -> Amendments.decide(it, command, now);
+                    case Change command -> Changes.decide(it, command, now);
                     case ResendRequest command ->
                         publish(it.again(now), it.purchase().placed());
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
-                    case FulfillOrder command -> notConfirmed(it);
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
@@ -132,14 +121,11 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         refuse(it, List.of(verdict.approver()), verdict.code(), verdict.sku(), now);
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, null, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
-                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, owedFor(it), now);
-                    case Amendment command -> Amendments.decide(it, command, now);
+                    case Change command -> Changes.decide(it, command, now);
                     case ResendRequest command -> publish(it.again(now), Events.approvalRequested(it.purchase()));
                     case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
-                    case FulfillOrder command -> notConfirmed(it);
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
                     case CreditReserved again -> ignore();
                     case CreditReleased answer -> ignore();
@@ -156,13 +142,10 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                         cancel(it, answer.isAbandoned() ? PAYMENT_ABANDONED : PAYMENT_DECLINED, RELEASE, now);
                     case DeadlinePassed due ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, command, RELEASE_AND_REFUND, now);
-                    case CancelOwnOrder command -> cancel(it, BY_CUSTOMER, RELEASE_AND_REFUND, now);
-                    case Amendment command -> Amendments.decide(it, command, now);
+                    case Change command -> Changes.decide(it, command, now);
                     case ResendRequest command -> publish(it.again(now), Events.paymentRequested(it.purchase()));
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
-                    case FulfillOrder command -> notConfirmed(it);
                     case CreditReserved again -> ignore();
                     case CreditReleased answer -> ignore();
                     case PaymentRefunded answer -> ignore();
@@ -173,10 +156,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                 };
             case Confirmed it ->
                 switch (input) {
-                    case FulfillOrder command -> it.fulfilledAt() == null ? fulfill(it, now) : ignore();
-                    case CancelOrder command -> cancelByStaff(it, command, owedFor(it), now);
-                    case CancelOwnOrder command -> cancelIfAllowed(it, command.window(), now);
-                    case Amendment command -> Amendments.decide(it, command, now);
+                    case Change command -> Changes.decide(it, command, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
                     case ResendRequest command -> nothingToResend(it);
@@ -197,15 +177,12 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
                     case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
                     case ResendRequest command -> resend(it, now);
-                    case Amendment command -> Amendments.decide(it, command, now);
+                    case Change command -> Changes.decide(it, command, now);
                     case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
-                    case FulfillOrder command -> notConfirmed(it);
                     case CreditReserved late -> ignore(); // the release undoes it
                     case CreditRefused late -> ignore(); // the release, of nothing, follows
                     case PaymentCaptured late -> ignore(); // the refund undoes it
                     case DeadlinePassed late -> ignore();
-                    case CancelOrder again -> ignore();
-                    case CancelOwnOrder again -> ignore();
                     case PaymentDelayed late -> ignore();
                     case PaymentNoted news -> ignore();
                     case Verdict unasked -> ignore();
@@ -248,7 +225,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         var refusal = new Order.Refusal(approvers, code);
         Progress progress = it.progress().next(now).with(it.history().withRefusedSku(sku));
         var cancelled =
-                new Cancelled(it.purchase(), progress, refusal.reason(), owedFor(it), null, null, refusal, null);
+                new Cancelled(it.purchase(), progress, refusal.reason(), Cancellations.outstanding(it), null, null, refusal, null);
         return publish(cancelled, Events.cancelled(cancelled));
     }
 
@@ -283,59 +260,9 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         return publish(confirmed, Events.confirmed(confirmed));
     }
 
-    private static Decision<Order, Void> fulfill(Confirmed it, Instant now) {
-        Confirmed fulfilled = it.fulfilled(now);
-        return publish(fulfilled, Events.fulfilled(fulfilled));
-    }
-
-    private static Decision<Order, Void> notConfirmed(Order it) {
-        return Decision.reject(cannotBeFulfilled(it));
-    }
-
-    /** Explains why an order that is not confirmed cannot be fulfilled. */
-    public static String cannotBeFulfilled(Order it) {
-        return "order %s is %s, and only a CONFIRMED order can be fulfilled".formatted(it.id(), it.status());
-    }
-
-    private static Decision<Order, Void> cancelIfAllowed(Confirmed it, Duration window, Instant now) {
-        if (it.hasShipped()) {
-            String state = it.fulfilledAt() == null ? "partly shipped" : "fulfilled";
-            return Decision.reject("order %s is %s; ask the shop's support to cancel it".formatted(it.id(), state));
-        }
-        Instant end = it.cancellableUntil(window);
-        if (end == null) {
-            return Decision.reject("order %s is confirmed; ask the shop's support to cancel it".formatted(it.id()));
-        }
-        return now.isBefore(end)
-                ? cancel(it, BY_CUSTOMER, owedFor(it), now)
-                : Decision.reject("order %s could be cancelled until %s; ask the shop's support to cancel it"
-                        .formatted(it.id(), end));
-    }
-
-    private static Outstanding owedFor(AwaitingApproval it) {
-        return it.purchase().isFree() ? NOTHING : RELEASE;
-    }
-
-    private static Outstanding owedFor(Confirmed it) {
-        return it.purchase().isFree() ? NOTHING : RELEASE_AND_REFUND;
-    }
-
     private static Decision<Order, Void> cancel(Order it, CancellationReason reason, Outstanding left, Instant now) {
         var cancelled =
                 new Cancelled(it.purchase(), it.progress().next(now), reason, left, it.confirmedAt(), null, null, null);
-        return publish(cancelled, Events.cancelled(cancelled));
-    }
-
-    private static Decision<Order, Void> cancelByStaff(Order it, CancelOrder command, Outstanding left, Instant now) {
-        var cancelled = new Cancelled(
-                it.purchase(),
-                it.progress().next(now),
-                BY_STAFF,
-                left,
-                it.confirmedAt(),
-                it.fulfilledAt(),
-                null,
-                command.author());
         return publish(cancelled, Events.cancelled(cancelled));
     }
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param exactLines null if the items of {@code placed} give the same lines; read {@link #lines()} instead
  * @param locale the customer's language, or null
  * @param addressId the address that the order was placed with, or null; {@link Order#addressId()} is the current one
+ * @param byCustomer whether the order is known to have been placed with its customer's own token
  */
 public record Purchase(
         Placement placed,
@@ -36,7 +37,8 @@ public record Purchase(
         @Nullable String reference,
         @Nullable List<OrderLine> exactLines,
         @Nullable String locale,
-        @Nullable UUID addressId) {
+        @Nullable UUID addressId,
+        boolean byCustomer) {
 
     public Purchase {
         if (exactLines != null) {
@@ -46,12 +48,27 @@ public record Purchase(
         }
     }
 
+    public Purchase(
+            Placement placed,
+            @Nullable String idempotencyKey,
+            @Nullable String reference,
+            @Nullable List<OrderLine> exactLines,
+            @Nullable String locale,
+            @Nullable UUID addressId) {
+        this(placed, idempotencyKey, reference, exactLines, locale, addressId, false);
+    }
+
     public Purchase(Placement placed, @Nullable String idempotencyKey, @Nullable String reference) {
         this(placed, idempotencyKey, reference, null, null, null);
     }
 
     public Purchase(Placement placed, @Nullable String idempotencyKey) {
         this(placed, idempotencyKey, null);
+    }
+
+    /** Adds what is known only once the request has passed its checks. */
+    public Purchase completed(@Nullable UUID address, boolean isCustomer) {
+        return new Purchase(placed, idempotencyKey, reference, exactLines, locale, address, isCustomer);
     }
 
     public OrderId id() {

@@ -1,13 +1,20 @@
 package dev.warren.orders.saga;
 
-/** Ends the decision on an amendment. {@link Amendments#decide} turns it into a rejection, so it never escapes. */
-final class Rejection extends RuntimeException {
+/**
+ * The refusal of a change. Its reason reads {@code CODE: sentence}, with the code of the HTTP problem. If a field is at
+ * fault, the sentence begins with its name.
+ */
+public final class Rejection extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     /** @param code the code of the HTTP problem */
     Rejection(String code, String sentence) {
         super(code + ": " + sentence, null, false, false);
+    }
+
+    public String reason() {
+        return String.valueOf(getMessage());
     }
 
     static Rejection conflict(String sentence) {

@@ -6,12 +6,10 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderId;
-import dev.warren.events.OrderLine;
 import dev.warren.events.PaymentHolds;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
-import dev.warren.orders.saga.LineCount;
 import dev.warren.orders.saga.Order;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
@@ -25,7 +23,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,36 +56,51 @@ public final class ShippingHolds {
     /** Returns the holds of these orders, which are {@code UNKNOWN} if payment-service does not reply quickly. */
     public Map<OrderId, ShippingHold> of(List<Order> orders) {
         try {
-            return ask(orders, DEADLINE_TO_SHOW);
+            return holds(orders, DEADLINE_TO_SHOW);
         } catch (UnavailableException e) {
             log.debug("The shipping holds are shown as unknown", e);
             return orders.stream()
-                    .filter(ShippingHolds::canBeHeld)
+                    .filter(HoldRules::canBeHeld)
                     .collect(Collectors.toMap(Order::id, it -> ShippingHold.UNKNOWN));
         }
     }
 
     /**
-     * @throws ProblemException 409 if the order is held
+     * @param despite the hold that an operator has chosen to ignore, or null
+     * @throws ProblemException 409 if the order has another hold
      * @throws UnavailableException if payment-service does not reply
      */
-    public void requireNone(Order order) {
-        ShippingHold hold = ask(List.of(order), DEADLINE_TO_SHIP).get(order.id());
-        if (hold != null) {
-            String cause = hold == ShippingHold.REFUNDED
-                    ? "its whole payment is refunded or is owed to the customer"
-                    : "its payment is disputed or charged back";
+    public void requireNone(Order order, @Nullable ShippingHold despite) {
+        var found = ask(Stream.of(order).filter(HoldRules::canBeHeld), DEADLINE_TO_SHIP);
+        HoldRules.obstacle(order, found, despite).ifPresent(hold -> {
+            String cause = switch (hold) {
+                case REFUNDED -> "the money for its open units has gone back or is owed to the customer";
+                case DISPUTED -> "its payment is disputed or charged back";
+                case OTHER_MODE -> "it was paid in Stripe's other mode, test or live";
+                case UNKNOWN -> "its payment could not be checked";
+            };
             throw new ProblemException(
                     HttpStatus.CONFLICT,
                     "SHIPPING_HOLD",
-                    "order %s cannot be fulfilled, because %s. Do not ship it; cancel it if it will never be shipped"
-                            .formatted(order.id(), cause));
-        }
+                    ("order %s cannot be fulfilled, because %s. Do not ship it. An operator can cancel its open units,"
+                                    + " or ship it anyway with \"despiteHold\": \"%s\"")
+                            .formatted(order.id(), cause, hold));
+        });
+    }
+
+    /**
+     * Returns what has gone back of the order's payment without naming units.
+     *
+     * @throws UnavailableException if payment-service does not reply
+     */
+    public Money unassigned(Order order) {
+        var paid = Stream.of(order).filter(it -> !it.purchase().total().isZero());
+        return HoldRules.unassigned(order, ask(paid, DEADLINE_TO_SHIP));
     }
 
     /** @throws UnavailableException if payment-service does not reply */
     public List<Order> withoutHeld(List<Order> orders) {
-        var holds = ask(orders, DEADLINE_TO_SHIP);
+        var holds = holds(orders, DEADLINE_TO_SHIP);
         return orders.stream().filter(it -> !holds.containsKey(it.id())).toList();
     }
 
@@ -112,49 +127,25 @@ public final class ShippingHolds {
         }
     }
 
-    private Map<OrderId, ShippingHold> ask(List<Order> orders, Duration deadline) {
-        var ids = orders.stream()
-                .filter(ShippingHolds::canBeHeld)
-                .map(it -> it.id().value())
-                .toList();
+    private Map<OrderId, ShippingHold> holds(List<Order> orders, Duration deadline) {
+        var found = ask(orders.stream().filter(HoldRules::canBeHeld), deadline);
+        var holds = new HashMap<OrderId, ShippingHold>();
+        orders.forEach(order -> HoldRules.hold(order, found).ifPresent(hold -> holds.put(order.id(), hold)));
+        return holds;
+    }
+
+    private PaymentHolds.Found ask(Stream<Order> orders, Duration deadline) {
+        List<UUID> ids = orders.map(it -> it.id().value()).toList();
         if (ids.isEmpty()) {
-            return Map.of();
+            return new PaymentHolds.Found(List.of(), List.of());
         }
         try {
-            return holds(
-                    orders, requests.ask(HOLDS, new PaymentHolds(ids), deadline).join());
+            return requests.ask(HOLDS, new PaymentHolds(ids), deadline).join();
         } catch (CompletionException e) {
             throw new UnavailableException(
                     "payment-service did not reply, so refunds and disputes cannot be checked",
                     Duration.ofSeconds(2),
                     e.getCause());
         }
-    }
-
-    /** A refund does not hold free units, such as a gift that remains after the paid lines were cancelled. */
-    static Map<OrderId, ShippingHold> holds(List<Order> orders, PaymentHolds.Found found) {
-        var holds = new HashMap<OrderId, ShippingHold>();
-        found.refunded().forEach(id -> holds.put(new OrderId(id), ShippingHold.REFUNDED));
-        for (Order order : orders) {
-            if (holds.containsKey(order.id()) && !hasPaidUnitsOpen(order)) {
-                holds.remove(order.id());
-            }
-        }
-        found.disputed().forEach(id -> holds.put(new OrderId(id), ShippingHold.DISPUTED));
-        return holds;
-    }
-
-    private static boolean hasPaidUnitsOpen(Order order) {
-        List<OrderLine> lines = order.purchase().lines();
-        List<LineCount> counts = LineCount.of(order);
-        return IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).kind() == OrderLine.Kind.GOODS)
-                .anyMatch(i -> counts.get(i).open() > 0 && lines.get(i).amount().isPositive());
-    }
-
-    private static boolean canBeHeld(Order order) {
-        return order instanceof Order.Confirmed
-                && order.fulfilledAt() == null
-                && !order.purchase().total().isZero();
     }
 }

@@ -4,6 +4,7 @@ import static dev.warren.messaging.database.Table.column;
 import static dev.warren.messaging.database.Table.fixed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.Catalogue;
 import dev.warren.events.OrderEvent.FreeOrderConfirmed;
@@ -152,7 +153,8 @@ final class OrderRows {
                 row.text("reference"),
                 details.exactLines(),
                 details.locale(),
-                details.addressId());
+                details.addressId(),
+                details.byCustomer());
         var progress = new Progress(
                 row.number("sequence"),
                 row.time("placed_at"),
@@ -289,12 +291,13 @@ final class OrderRows {
     private record Details(
             @Nullable List<OrderLine> exactLines,
             @Nullable String locale,
-            @Nullable UUID addressId) {
+            @Nullable UUID addressId,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byCustomer) {
 
-        static final Details NONE = new Details(null, null, null);
+        static final Details NONE = new Details(null, null, null, false);
 
         static Details of(Purchase order) {
-            return new Details(order.exactLines(), order.locale(), order.addressId());
+            return new Details(order.exactLines(), order.locale(), order.addressId(), order.byCustomer());
         }
     }
 }

@@ -128,7 +128,7 @@ class AddressesIT {
     void an_address_is_final_once_the_order_is_shipped_or_cancelled() {
         String shipped = confirmed(HOME);
         String cancelled = confirmed(HOME);
-        post(shipped + "/fulfill", OPERATOR).json(202);
+        fulfill(shipped, OPERATOR).json(202);
         post(cancelled + "/cancel", OPERATOR).json(202);
 
         put(shipped, WORK, OPERATOR).problem(409, "CONFLICT");
@@ -174,20 +174,53 @@ class AddressesIT {
             get(hidden, WAREHOUSE).problem(404, "NOT_FOUND");
         }
         assertThat(get(order + "/address", WAREHOUSE).json(200)).hasToString(HOME);
-        assertThat(post(order + "/fulfill", WAREHOUSE).json(202).hasNonNull("fulfilledAt"))
+        assertThat(fulfill(order, WAREHOUSE).json(202).hasNonNull("fulfilledAt"))
                 .isTrue();
+        get(order + "/address", WAREHOUSE).problem(404, "NOT_FOUND");
+        assertThat(get(order + "/events", OPERATOR).json(200).findValues("author"))
+                .hasSize(2);
+        assertThat(get(order + "/events", customer).json(200).findValues("author"))
+                .isEmpty();
+    }
+
+    @Test
+    void a_customer_cannot_move_an_order_of_the_backend_to_another_region_or_postal_code() {
+        String portland = HOME.replace("}", ",\"region\":\"OR\",\"postalCode\":\"97201\"}");
+        String order = confirmed(portland);
+
+        for (String moved : List.of(portland.replace("OR", "NY"), portland.replace("97201", "10001"), HOME)) {
+            put(order, moved, customer).problem(403, "FORBIDDEN");
+        }
+        assertThat(stored).hasSize(1);
+        put(order, portland.replace("Elm", "Oak"), customer).json(202);
+        put(order, portland.replace("OR", "NY"), TestTokens.support()).json(202);
+    }
+
+    @Test
+    void only_an_operator_asks_for_more_than_the_short_form_does() {
+        String order = confirmed(HOME);
+        String support = "Bearer " + TestTokens.support();
+
+        client.post(order + "/cancel", "{\"refundShipped\":true}", "Authorization", support)
+                .problem(403, "FORBIDDEN");
+        client.post(
+                        order + "/fulfill",
+                        "{\"despiteHold\":\"REFUNDED\",\"expectedVersion\":4}",
+                        "Authorization",
+                        "Bearer " + WAREHOUSE)
+                .problem(403, "FORBIDDEN");
     }
 
     @Test
     void an_order_prevents_its_customers_erasure_while_it_can_ship_to_an_address() {
         String toShip = confirmed(HOME);
         refunded.add(UUID.fromString(id(confirmed(HOME))));
-        post(confirmed(HOME) + "/fulfill", OPERATOR).json(202);
+        fulfill(confirmed(HOME), OPERATOR).json(202);
         confirm(place());
 
         assertThat(unfinishedOrders()).containsExactly(UUID.fromString(id(toShip)));
 
-        post(toShip + "/fulfill", OPERATOR).json(202);
+        fulfill(toShip, OPERATOR).json(202);
         assertThat(unfinishedOrders()).isEmpty();
     }
 
@@ -236,6 +269,11 @@ class AddressesIT {
 
     private Answer post(String path, String token) {
         return client.post(path, "", "Authorization", "Bearer " + token);
+    }
+
+    private Answer fulfill(String order, String token) {
+        String tag = get(order, token).header("ETag");
+        return client.post(order + "/fulfill", "", "Authorization", "Bearer " + token, "If-Match", tag);
     }
 
     private Answer put(String order, String address, String token) {

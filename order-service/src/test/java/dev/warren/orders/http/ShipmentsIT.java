@@ -44,9 +44,11 @@ class ShipmentsIT {
     private static final String ONE_TEA = "{'items':[{'line':1,'quantity':1}],'expectedVersion':3}";
 
     private final Set<UUID> disputed = ConcurrentHashMap.newKeySet();
+    private final Set<PaymentHolds.Unassigned> unassigned = ConcurrentHashMap.newKeySet();
     private final RunningOrderService service = RunningOrderService.start(Map.of(FakeInstances.SETTING, "true"));
     private final Somebody payments =
-            service.somebodyAnswersHolds(asked -> new PaymentHolds.Found(List.of(), List.copyOf(disputed)));
+            service.somebodyAnswersHolds(
+                    asked -> new PaymentHolds.Found(List.of(), List.copyOf(disputed), List.copyOf(unassigned), null));
 
     @AfterAll
     void stop() throws InterruptedException {
@@ -72,7 +74,7 @@ class ShipmentsIT {
                 .doesNotContain("DHL");
         service.put("/orders/" + id + "/shipments/2", tracking).problem(404, "NOT_FOUND");
 
-        assertThat(post(id, "fulfill", "{'carrier':'UPS'}").json(202).hasNonNull("fulfilledAt"))
+        assertThat(post(id, "fulfill", "{'carrier':'UPS','expectedVersion':5}").json(202).hasNonNull("fulfilledAt"))
                 .isTrue();
         String body = "{'items':[{'line':1,'quantity':2}],'restock':true,'expectedVersion':7}";
         JsonNode returned = post(id, "returns", body, KEY, "a").json(202);
@@ -159,9 +161,51 @@ class ShipmentsIT {
         assertThat(retry.header("Idempotent-Replayed")).isEqualTo("true");
         post(id, "fulfill", "{'carrier':'DHL'}", KEY, "a").problem(422, "IDEMPOTENCY_KEY_REUSED");
         post(id, "fulfill", "", KEY, "a").problem(422, "IDEMPOTENCY_KEY_REUSED");
-        post(id, "fulfill", "{'carrier':'DHL'}").problem(409, "SHIPPING_HOLD");
+        post(id, "fulfill", "{'carrier':'DHL','expectedVersion':4}").problem(409, "SHIPPING_HOLD");
         post(id, "returns", "{'items':[{'line':2,'quantity':1}],'restock':true,'expectedVersion':4}", KEY, "a")
                 .json(202);
+    }
+
+    @Test
+    void every_route_obeys_the_etag_of_a_reading() {
+        String id = confirmed();
+        String path = "/orders/" + id;
+        String stale = service.get(path).header("ETag");
+        post(id, "fulfill", "{'items':[{'line':2,'quantity':1}]}", KEY, "a", "If-Match", stale)
+                .json(202);
+        String address = json("{'name':'Ada','line1':'1 Elm Street','city':'Berlin','country':'DE'}");
+
+        assertThat(List.of(
+                        post(id, "cancel", "", "If-Match", stale),
+                        post(id, "fulfill", "", "If-Match", stale),
+                        post(id, "returns", "{'items':[{'line':1,'quantity':1}],'restock':true}", KEY, "a", "If-Match", stale),
+                        service.client().send("PUT", path + "/address", address, "If-Match", stale),
+                        service.client().send("PUT", path + "/shipments/1", json("{'carrier':'UPS'}"), "If-Match", stale)))
+                .allSatisfy(it -> it.problem(412, "PRECONDITION_FAILED"));
+        post(id, "cancel", "{'expectedVersion':3}").problem(409, "ORDER_CHANGED");
+        post(id, "cancel", "{'expectedVersion':4}").problem(409, "UNITS_SHIPPED");
+        post(id, "cancel", "{'refundShipped':true}", "If-Match", service.get(path).header("ETag"))
+                .json(202);
+    }
+
+    @Test
+    void after_a_refund_by_amount_an_operator_states_the_refund_and_can_ship_anyway() {
+        String id = confirmed();
+        unassigned.add(new PaymentHolds.Unassigned(UUID.fromString(id), TOTAL.minusMinor(1)));
+
+        JsonNode preview = post(id, "returns/preview", "{'items':[{'line':1,'quantity':1}]}")
+                .json(200);
+        assertThat(preview.at("/worth/amount").asText()).isEqualTo("12.50");
+        assertThat(preview.at("/unassigned/amount").asText())
+                .isEqualTo(TOTAL.minusMinor(1).getAmount().toPlainString());
+        String tea = withRestock(ONE_TEA, true);
+        post(id, "returns", tea, KEY, "a").problem(409, "REFUND_REQUIRED");
+        post(id, "returns", "{'refund':{'amount':'0.00','currency':'EUR'}," + tea.substring(1), KEY, "a")
+                .json(202);
+
+        assertThat(order(id).get("shippingHold").asText()).isEqualTo("REFUNDED");
+        post(id, "fulfill", "{'expectedVersion':4}").problem(409, "SHIPPING_HOLD");
+        post(id, "fulfill", "{'expectedVersion':4,'despiteHold':'REFUNDED'}").json(202);
     }
 
     @Test

@@ -15,8 +15,10 @@ import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.Approvals;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.OrderSaga;
 import dev.warren.orders.saga.Purchase;
+import dev.warren.orders.saga.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,10 +49,9 @@ class SagaMapTest {
             new OrderInput.CancelOrder(ORDER),
             new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(30)),
             new OrderInput.FulfillOrder(ORDER),
-            new OrderInput.Ship(ORDER, null, Tracking.NONE, null, null),
+            new OrderInput.Ship(ORDER, null, Tracking.NONE, Submission.PLAIN),
             new OrderInput.CorrectShipment(ORDER, 1, new Tracking("DHL", null, null)),
-            new OrderInput.ReturnItems(
-                    ORDER, List.of(new OrderInput.Units(1, null, 1)), true, null, "key", 4, Provider.SIMULATED, null),
+            new OrderInput.ReturnItems(ORDER, List.of(new OrderInput.Units(1, null, 1)), true, null, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", 4L)),
             new OrderInput.ChangeAddress(ORDER, new UUID(0, 1)),
             new OrderInput.ResendRequest(ORDER),
             new OrderInput.DeadlinePassed(ORDER),

@@ -22,6 +22,7 @@ import dev.warren.orders.saga.OrderInput.PaymentCaptured;
 import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,10 +93,10 @@ class AnyInterleavingTest {
                         new CancelOrder(order),
                         new DeadlinePassed(order),
                         new OrderInput.ChangeAddress(order, Fixtures.ADDRESS),
-                        new OrderInput.Ship(order, unit, Tracking.NONE, "key", null),
-                        new OrderInput.Ship(order, null, Tracking.NONE, null, null),
+                        new OrderInput.Ship(order, unit, Tracking.NONE, Submission.of("key", null)),
+                        new OrderInput.Ship(order, null, Tracking.NONE, Submission.PLAIN),
                         new OrderInput.CorrectShipment(order, 1, new Tracking("DHL", null, null)),
-                        new OrderInput.ReturnItems(order, unit, true, false, "key", 4, Provider.SIMULATED, null),
+                        new OrderInput.ReturnItems(order, unit, true, false, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", 4L)),
                         new CreditReserved(order, Fixtures.USER, Fixtures.TOTAL),
                         new CreditReserved(order, Fixtures.USER, Fixtures.TOTAL),
                         new CreditRefused(order, Fixtures.USER, CreditRefusal.UNKNOWN_USER),

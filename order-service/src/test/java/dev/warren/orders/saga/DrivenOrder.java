@@ -13,6 +13,7 @@ import dev.warren.messaging.Decision.Ignored;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.orders.Fixtures;
 import dev.warren.orders.saga.OrderInput.ReturnItems;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.OrderInput.Ship;
 import dev.warren.orders.saga.OrderInput.Units;
 import java.time.Instant;
@@ -73,12 +74,11 @@ final class DrivenOrder {
 
     /** Returns a command with a new key and the present version, as {@link #aReturn} does. */
     Ship aShipment(Units... items) {
-        return new Ship(ORDER, List.of(items), Tracking.NONE, "key-" + version(), version());
+        return new Ship(ORDER, List.of(items), Tracking.NONE, Submission.of("key-" + version(), version()));
     }
 
     ReturnItems aReturn(Boolean shipped, boolean restock, Units... items) {
-        return new ReturnItems(
-                ORDER, List.of(items), restock, shipped, "key-" + version(), version(), Provider.STRIPE, "sam");
+        return new ReturnItems(ORDER, List.of(items), restock, shipped, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("key-" + version(), version()).by("sam"));
     }
 
     String ship(Units... items) {

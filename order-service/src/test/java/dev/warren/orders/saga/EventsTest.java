@@ -52,7 +52,7 @@ class EventsTest {
         order.submit(new ChangeAddress(ORDER, moved));
         order.submit(new ApprovalGranted(ORDER, "stock"));
         order.submit(new PaymentCaptured(ORDER, USER, purchase.total(), "pm_Second"));
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
 
         assertThat(order.last(PaymentRequested.class))
                 .extracting(PaymentRequested::reference, PaymentRequested::locale)
@@ -71,20 +71,20 @@ class EventsTest {
     }
 
     @Test
-    void a_plain_order_publishes_no_optional_field_and_has_no_history() {
+    void a_plain_order_publishes_no_optional_field_and_stores_only_its_fulfillment() {
         var order = new DrivenOrder(Fixtures.anOrderAwaitingApproval(Fixtures.aPurchase(), "stock"));
 
         order.submit(new ResendRequest(ORDER));
         order.submit(new ApprovalGranted(ORDER, "stock"));
         order.submit(new PaymentCaptured(ORDER, USER, Fixtures.TOTAL));
         order.submit(new FulfillOrder(ORDER));
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
 
         assertThat(order.published)
                 .hasSize(5)
                 .allSatisfy(it -> assertThat(new String(ShopEvents.write(it.event()), UTF_8))
                         .doesNotContain("orderTotal", "reference", "locale", "addressId", "lines", "units"));
-        assertThat(order.state.history()).isEqualTo(History.NONE);
+        assertThat(order.state.history()).isEqualTo(History.NONE.with(new History.Fulfillment(null, false)));
     }
 
     @Test

@@ -154,7 +154,7 @@ class OrderSagaTest {
     @Test
     void a_returned_order_keeps_its_times_and_its_author_until_it_is_settled() {
         given(new Order.Confirmed(aPurchase(), Fixtures.after(4), START, START.plusSeconds(1)))
-                .when(new CancelOrder(ORDER, "sam"))
+                .when(new CancelOrder(ORDER, true, false, Submission.PLAIN.by("sam")))
                 .when(new OrderInput.CreditReleased(ORDER, USER, TOTAL))
                 .when(new OrderInput.ResendRequest(ORDER))
                 .when(new OrderInput.PaymentRefunded(ORDER, USER, TOTAL))

@@ -30,6 +30,7 @@ import dev.warren.orders.saga.OrderInput.PaymentDelayed;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.simulation.DeciderVerifier;
 import dev.warren.simulation.FakeParticipant;
 import dev.warren.simulation.Reaction;
@@ -159,8 +160,8 @@ class OrderSagaVerificationTest {
         var verifier = verifier(users(become(Credit.RELEASED)), Approvals.NONE)
                 .mayReceive(new CancelOrder(ORDER))
                 .mayReceive(new OrderInput.ChangeAddress(ORDER, Fixtures.ADDRESS))
-                .mayReceive(new OrderInput.Ship(ORDER, unit, Tracking.NONE, "key", null))
-                .mayReceive(new OrderInput.ReturnItems(ORDER, unit, true, true, "key", 4, Provider.SIMULATED, null))
+                .mayReceive(new OrderInput.Ship(ORDER, unit, Tracking.NONE, Submission.of("key", null)))
+                .mayReceive(new OrderInput.ReturnItems(ORDER, unit, true, true, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", 4L)))
                 .invariant(
                         "only an order that was paid has a shipment or a return",
                         it -> it.state() == null

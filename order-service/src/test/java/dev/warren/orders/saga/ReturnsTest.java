@@ -17,6 +17,7 @@ import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.CancelOwnOrder;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ReturnItems;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import java.time.Duration;
 import java.util.List;
 import org.joda.money.Money;
@@ -68,12 +69,12 @@ class ReturnsTest {
         ReturnItems first = order.aReturn(true, true, line(1, 1));
         order.submit(first);
 
-        assertThat(order.submit(new ReturnItems(ORDER, first.items(), true, true, "b", 4, Provider.STRIPE, "kim")))
+        assertThat(order.submit(new ReturnItems(ORDER, first.items(), true, true, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("b", 4L).by("kim"))))
                 .startsWith("ORDER_CHANGED: ");
         assertThat(order.submit(
-                        new ReturnItems(ORDER, first.items(), false, true, first.key(), 5, Provider.STRIPE, "sam")))
+                        new ReturnItems(ORDER, first.items(), false, true, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of(first.submission().key(), 5L).by("sam"))))
                 .startsWith("IDEMPOTENCY_KEY_REUSED: ");
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
         assertThat(order.submit(first)).isEqualTo("ignored");
         assertThat(order.takeBack(true, true, line(1, 1))).startsWith("CONFLICT: ");
     }
@@ -114,6 +115,7 @@ class ReturnsTest {
 
         for (int i = 0; i < 3; i++) {
             dinars.takeBack(null, true, line(1, 1));
+            assertThat(Returns.withheld(dinars.state)).isEqualTo(Money.parse("KWD 0"));
         }
 
         assertThat(dinars.all(ItemsReturned.class))
@@ -122,7 +124,7 @@ class ReturnsTest {
     }
 
     @Test
-    void an_order_has_at_most_50_returns() {
+    void after_50_returns_the_next_one_takes_all_remaining_units() {
         var large = DrivenOrder.confirmed(List.of(goods("TEA", 60, "EUR 1.00")));
         for (int i = 0; i < 50; i++) {
             assertThat(large.takeBack(null, true, line(1, 1))).isEqualTo("ItemsReturned");
@@ -131,5 +133,7 @@ class ReturnsTest {
         assertThat(large.takeBack(null, true, line(1, 1)))
                 .startsWith("CONFLICT: ")
                 .contains("limit of 50 returns");
+        large.submit(new FulfillOrder(ORDER, Submission.of(null, large.version())));
+        assertThat(large.takeBack(null, true, line(1, 10))).isEqualTo("ItemsReturned");
     }
 }

@@ -24,6 +24,7 @@ import dev.warren.orders.saga.OrderInput.PaymentDeclined;
 import dev.warren.orders.saga.OrderInput.PaymentRefunded;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.OrderInput.ResendRequest;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.simulation.Story;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +138,8 @@ class SagaTableTest {
             confirmed            | fulfill        | CONFIRMED, says OrderFulfilled 4
             fulfilled            | fulfill        | ignore
             fulfilled            | own cancel     | dead-letter
-            fulfilled            | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 5
+            fulfilled            | cancel         | dead-letter
+            fulfilled            | refund shipped | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 5
             free                 | own cancel     | CANCELLED BY_CUSTOMER awaits NOTHING, says OrderCancelled 2
             free                 | fulfill        | CONFIRMED, says OrderFulfilled 2
             refused              | no window      | ignore
@@ -203,10 +205,12 @@ class SagaTableTest {
             confirmed            | return         | CONFIRMED, says ItemsReturned 4
             free                 | ship           | CONFIRMED, says OrderShipped 2 and OrderFulfilled 3
             partly shipped       | ship           | CONFIRMED, says OrderShipped 6 and OrderFulfilled 7
-            partly shipped       | fulfill        | CONFIRMED, says OrderFulfilled 6
+            partly shipped       | fulfill        | dead-letter
+            partly shipped       | fulfill as read | CONFIRMED, says OrderFulfilled 6
             partly shipped       | correct        | CONFIRMED, says ShipmentCorrected 6
             partly shipped       | own cancel     | dead-letter
-            partly shipped       | cancel         | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 6
+            partly shipped       | cancel         | dead-letter
+            partly shipped       | refund shipped | CANCELLED BY_STAFF awaits RELEASE_AND_REFUND, says OrderCancelled 6
             fulfilled            | ship           | dead-letter
             fulfilled            | return         | CONFIRMED, says ItemsReturned 5
             not refunded yet     | ship           | dead-letter
@@ -245,9 +249,11 @@ class SagaTableTest {
     }
 
     private static OrderInput input(String name, Order state) {
+        long version = state == null ? 0 : state.progress().sequence();
         return switch (name) {
             case "place" -> new PlaceOrder(Fixtures.aPurchase());
             case "cancel" -> new CancelOrder(ORDER);
+            case "refund shipped" -> new CancelOrder(ORDER, true, false, Submission.PLAIN);
             case "place free" -> new PlaceOrder(aFreePurchase());
             case "own cancel" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ofDays(1));
             case "no window" -> new OrderInput.CancelOwnOrder(ORDER, Duration.ZERO);
@@ -257,12 +263,12 @@ class SagaTableTest {
             case "stock grants" -> new OrderInput.ApprovalGranted(ORDER, "stock");
             case "stock refuses" -> new OrderInput.ApprovalRefused(ORDER, "stock", "out-of-stock");
             case "fulfill" -> new OrderInput.FulfillOrder(ORDER);
-            case "ship" -> new OrderInput.Ship(ORDER, null, Tracking.NONE, null, null);
+            case "fulfill as read" -> new OrderInput.FulfillOrder(ORDER, Submission.of(null, version));
+            case "ship" -> new OrderInput.Ship(ORDER, null, Tracking.NONE, Submission.of(null, version));
             case "correct" -> new OrderInput.CorrectShipment(ORDER, 1, new Tracking("DHL", null, null));
             case "return" -> {
                 var unit = List.of(new OrderInput.Units(1, null, 1));
-                long version = state == null ? 0 : state.progress().sequence();
-                yield new OrderInput.ReturnItems(ORDER, unit, true, null, "key", version, Provider.SIMULATED, null);
+                yield new OrderInput.ReturnItems(ORDER, unit, true, null, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", version));
             }
             case "resend" -> new ResendRequest(ORDER);
             case "deadline", "early deadline" -> new DeadlinePassed(ORDER);

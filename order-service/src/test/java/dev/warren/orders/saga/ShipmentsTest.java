@@ -38,7 +38,7 @@ class ShipmentsTest {
     void an_order_is_fulfilled_with_its_last_unit() {
         var confirmedAt = order.state.confirmedAt();
 
-        assertThat(order.submit(new Ship(ORDER, List.of(sku("TEA", 2)), DHL, "a", 3L)))
+        assertThat(order.submit(new Ship(ORDER, List.of(sku("TEA", 2)), DHL, Submission.of("a", 3L))))
                 .isEqualTo("OrderShipped");
         assertThat(order.state.fulfilledAt()).isNull();
         assertThat(order.last(OrderShipped.class))
@@ -63,34 +63,35 @@ class ShipmentsTest {
     }
 
     @Test
-    void a_shipment_without_items_takes_the_open_units_and_can_be_repeated_without_a_key() {
+    void a_shipment_without_items_takes_the_open_units_and_is_not_repeated_without_a_key() {
         order.ship(line(2, 1));
-        var rest = new Ship(ORDER, null, DHL, null, null);
+        var rest = new Ship(ORDER, null, DHL, Submission.of(null, 4L));
 
         assertThat(order.submit(rest)).isEqualTo("OrderShipped OrderFulfilled");
         assertThat(order.last(OrderShipped.class).items()).containsExactly(new ShippedUnits(1, "TEA", "The TEA", 3));
-        assertThat(order.submit(rest)).isEqualTo("ignored");
-        assertThat(order.submit(new Ship(ORDER, null, new Tracking("UPS", null, null), null, null)))
+        assertThat(order.submit(rest)).startsWith("ORDER_CHANGED: ");
+        assertThat(order.submit(new Ship(ORDER, null, new Tracking("UPS", null, null), Submission.PLAIN)))
                 .startsWith("CONFLICT: ")
                 .endsWith("correct that shipment");
     }
 
     @Test
     void a_second_packer_with_the_same_tracking_is_refused() {
-        var first = new Ship(ORDER, null, DHL, "anna", 3L);
+        var first = new Ship(ORDER, null, DHL, Submission.of("anna", 3L));
         order.submit(first);
 
-        assertThat(order.submit(new Ship(ORDER, null, DHL, "ben", 3L))).startsWith("ORDER_CHANGED: ");
-        assertThat(order.submit(new Ship(ORDER, null, DHL, "ben", null))).contains("already fulfilled");
-        assertThat(order.submit(new Ship(ORDER, null, DHL, null, null))).contains("already fulfilled");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", 3L)))).startsWith("ORDER_CHANGED: ");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", null)))).contains("already fulfilled");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.PLAIN))).contains("already fulfilled");
         assertThat(order.submit(first)).isEqualTo("ignored");
     }
 
     @Test
-    void a_shipment_without_a_key_is_not_repeated_after_a_cancellation() {
-        var all = new Ship(ORDER, null, DHL, null, null);
+    void a_shipment_without_a_key_is_never_a_repeat() {
+        var all = new Ship(ORDER, null, DHL, Submission.PLAIN);
         order.submit(all);
-        order.submit(new CancelOrder(ORDER));
+        assertThat(order.submit(all)).contains("already fulfilled");
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
 
         assertThat(order.submit(all)).startsWith("CONFLICT: ").contains("is CANCELLED");
     }
@@ -107,24 +108,24 @@ class ShipmentsTest {
 
     @Test
     void a_key_repeats_its_shipment_whatever_has_happened_since_and_fits_no_other() {
-        order.submit(new Ship(ORDER, List.of(line(1, 1), line(2, 1)), DHL, "a", 3L));
+        order.submit(new Ship(ORDER, List.of(line(1, 1), line(2, 1)), DHL, Submission.of("a", 3L)));
         order.submit(new CorrectShipment(ORDER, 1, new Tracking("UPS", null, null)));
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
 
-        assertThat(order.submit(new Ship(ORDER, List.of(line(2, 1), line(1, 1)), DHL, "a", 99L)))
+        assertThat(order.submit(new Ship(ORDER, List.of(line(2, 1), line(1, 1)), DHL, Submission.of("a", 99L))))
                 .isEqualTo("ignored");
         assertThat(List.of(
-                        new Ship(ORDER, List.of(line(1, 2), line(2, 1)), DHL, "a", 3L),
-                        new Ship(ORDER, List.of(line(1, 1), line(2, 1)), Tracking.NONE, "a", 3L),
-                        new Ship(ORDER, null, DHL, "a", 3L)))
+                        new Ship(ORDER, List.of(line(1, 2), line(2, 1)), DHL, Submission.of("a", 3L)),
+                        new Ship(ORDER, List.of(line(1, 1), line(2, 1)), Tracking.NONE, Submission.of("a", 3L)),
+                        new Ship(ORDER, null, DHL, Submission.of("a", 3L))))
                 .allSatisfy(it -> assertThat(order.submit(it)).startsWith("IDEMPOTENCY_KEY_REUSED: "));
     }
 
     @Test
     void a_second_operator_with_the_same_version_ships_nothing() {
-        order.submit(new Ship(ORDER, List.of(line(1, 1)), DHL, "a", 3L));
+        order.submit(new Ship(ORDER, List.of(line(1, 1)), DHL, Submission.of("a", 3L)));
 
-        assertThat(order.submit(new Ship(ORDER, List.of(line(1, 1)), DHL, "b", 3L)))
+        assertThat(order.submit(new Ship(ORDER, List.of(line(1, 1)), DHL, Submission.of("b", 3L))))
                 .startsWith("ORDER_CHANGED: ")
                 .contains("has version 4, not 3");
     }
@@ -156,7 +157,7 @@ class ShipmentsTest {
         assertThat(((Order.Confirmed) order.state).cancellableUntil(Duration.ofDays(1)))
                 .isNull();
         assertThat(order.submit(new CancelOwnOrder(ORDER, Duration.ofDays(1)))).contains("is partly shipped");
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
         assertThat(order.last(OrderCancelled.class).units()).isEqualTo(units(2, 0, 2, 0, 0));
         assertThat(((Order.Cancelled) order.state).headers("order.cancelled.v1"))
                 .containsEntry("order-fulfilled", "true");
@@ -166,7 +167,7 @@ class ShipmentsTest {
     void a_correction_replaces_the_tracking_once_also_after_a_cancellation() {
         order.ship(line(1, 1));
         order.ship(line(1, 2));
-        order.submit(new CancelOrder(ORDER));
+        order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
 
         assertThat(order.submit(new CorrectShipment(ORDER, 1, DHL))).isEqualTo("ShipmentCorrected");
         assertThat(order.last(ShipmentCorrected.class))
@@ -181,7 +182,7 @@ class ShipmentsTest {
 
     @Test
     void a_correction_cannot_remove_all_tracking_data() {
-        order.submit(new Ship(ORDER, null, DHL, null, null));
+        order.submit(new Ship(ORDER, null, DHL, Submission.PLAIN));
 
         assertThat(order.submit(new CorrectShipment(ORDER, 1, Tracking.NONE))).startsWith("INVALID_VALUE: carrier ");
     }
@@ -221,7 +222,7 @@ class ShipmentsTest {
     /** A changed formula would answer the retry of a stored request with 422. */
     @Test
     void the_fingerprints_never_change() {
-        assertThat(Fingerprints.of(new Ship(ORDER, List.of(sku("TEA", 2), line(2, 1)), DHL, "a", 3L)))
+        assertThat(Fingerprints.of(new Ship(ORDER, List.of(sku("TEA", 2), line(2, 1)), DHL, Submission.of("a", 3L))))
                 .hasToString("7e21a954-e4db-32bd-bf28-b3113c220838");
         assertThat(Fingerprints.of(order.aReturn(null, true, line(1, 1))))
                 .hasToString("9a7d08e4-a554-3032-86c6-172a41b07fbe");

@@ -10,10 +10,12 @@ import dev.warren.events.OrderTaxes.OfReturn;
 import dev.warren.events.Provider;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.orders.Fixtures;
-import dev.warren.orders.saga.Amendments;
+import dev.warren.orders.saga.Changes;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput.ReturnItems;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.OrderInput.Units;
+import dev.warren.orders.saga.Submission;
 import java.util.List;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
@@ -27,9 +29,8 @@ class TaxAnswersTest {
         var purchase = Fixtures.aPurchaseOf(List.of(Fixtures.goods("BOOK", 3, "USD 100.00"), tax));
         Order order = new Order.Confirmed(purchase, Fixtures.after(4), START, START);
         for (long version = 4; version < 7; version++) {
-            var oneBook = new ReturnItems(
-                    ORDER, List.of(new Units(1, null, 1)), true, null, "k" + version, version, Provider.STRIPE, null);
-            order = ((Decided<Order, Void>) Amendments.decide(order, oneBook, START)).state();
+            var oneBook = new ReturnItems(ORDER, List.of(new Units(1, null, 1)), true, null, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("k" + version, version));
+            order = ((Decided<Order, Void>) Changes.decide(order, oneBook, START)).state();
         }
 
         assertThat(TaxAnswers.ofOrder(order).returns())

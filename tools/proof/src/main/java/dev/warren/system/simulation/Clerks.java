@@ -10,7 +10,9 @@ import dev.warren.events.Provider;
 import dev.warren.events.Tracking;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.OrderInput.Units;
+import dev.warren.orders.saga.Submission;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
@@ -174,26 +176,18 @@ final class Clerks {
             case 0 -> changeAddress(order);
             case 1 -> new Request(new Call.Cancel(id.value()), new OrderInput.CancelOrder(id));
             case 2 -> new Request(new Call.Fulfill(id.value()), new OrderInput.FulfillOrder(id));
-            case 3 -> new Request(new Call.Ship(id.value(), key), new OrderInput.Ship(id, null, tracking, key, null));
+            case 3 -> new Request(new Call.Ship(id.value(), key), new OrderInput.Ship(id, null, tracking, Submission.of(key, null)));
             case 4, 5 ->
                 new Request(
                         new Call.Correct(id.value()),
                         new OrderInput.CorrectShipment(id, 1 + random.nextInt(2), tracking));
             case 6, 7, 8, 9 ->
                 new Request(
-                        new Call.Ship(id.value(), key), new OrderInput.Ship(id, units(order), tracking, key, version));
+                        new Call.Ship(id.value(), key), new OrderInput.Ship(id, units(order), tracking, Submission.of(key, version)));
             default ->
                 new Request(
                         new Call.Return(id.value(), key),
-                        new OrderInput.ReturnItems(
-                                id,
-                                units(order),
-                                oneIn(2),
-                                oneIn(2) ? null : Boolean.valueOf(oneIn(2)),
-                                key,
-                                version,
-                                Provider.STRIPE,
-                                null));
+                        new OrderInput.ReturnItems(id, units(order), oneIn(2), oneIn(2) ? null : Boolean.valueOf(oneIn(2)), null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of(key, version)));
         };
     }
 

@@ -24,8 +24,10 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.FulfillOrder;
 import dev.warren.orders.saga.OrderInput.ReturnItems;
+import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.OrderInput.Ship;
 import dev.warren.orders.saga.OrderInput.Units;
+import dev.warren.orders.saga.Submission;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -168,7 +170,7 @@ class AnyReturnsTest {
 
         private void ship(int i, int quantity) {
             if (submit(
-                    new Ship(ID, units(i, quantity), Tracking.NONE, "key-" + order.version(), order.version()),
+                    new Ship(ID, units(i, quantity), Tracking.NONE, Submission.of("key-" + order.version(), order.version())),
                     quantity <= open[i])) {
                 send(i, quantity);
             }
@@ -199,15 +201,7 @@ class AnyReturnsTest {
         }
 
         private OrderInput aReturn(boolean shipped, boolean restock, int i, int quantity) {
-            return new ReturnItems(
-                    ID,
-                    units(i, quantity),
-                    restock,
-                    shipped,
-                    "key-" + order.version(),
-                    order.version(),
-                    provider,
-                    null);
+            return new ReturnItems(ID, units(i, quantity), restock, shipped, null, new ReturnTerms(provider, true, null), Submission.of("key-" + order.version(), order.version()));
         }
 
         private static List<Units> units(int i, int quantity) {
