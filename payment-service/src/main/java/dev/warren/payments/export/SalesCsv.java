@@ -1,16 +1,16 @@
 package dev.warren.payments.export;
 
-import dev.warren.events.OrderTaxes.OfOrder;
-import dev.warren.payments.export.TaxSplit.Part;
+import dev.warren.payments.ledger.Entry;
+import dev.warren.payments.ledger.Part;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.commons.csv.CSVFormat;
 import org.joda.money.Money;
-import org.jspecify.annotations.Nullable;
 
-/** Writes the lines of the export as RFC 4180 describes them. */
+/** Writes the lines of the export as RFC 4180 describes them. A change here changes the files of closed periods. */
 final class SalesCsv {
 
     static final String HEADER = "type,time,order_id,reference,country,payment_id,provider_reference,status,"
@@ -20,30 +20,28 @@ final class SalesCsv {
 
     private SalesCsv() {}
 
-    /** @param order null if order-service does not know the order */
-    static void print(Appendable out, Movement movement, Part part, @Nullable OfOrder order, ZoneId zone)
-            throws IOException {
-        Money tax = part.tax();
-        CSVFormat.RFC4180.printRecord(
-                out,
-                movement.type().name().toLowerCase(Locale.ROOT),
-                TIME.format(movement.time().atZone(zone)),
-                movement.orderId(),
-                order == null ? null : Cells.text(order.reference()),
-                order == null ? null : order.deliveryCountry(),
-                movement.paymentId(),
-                Cells.text(movement.providerReference()),
-                movement.status(),
-                movement.amount().getCurrencyUnit().getCode(),
-                part.rate(),
-                tax == null ? null : signed(movement, part.gross().minus(tax)),
-                tax == null ? null : signed(movement, tax),
-                signed(movement, part.gross()));
+    /** Writes one line for each tax rate of the entry. */
+    static void print(Appendable out, Entry entry, ZoneId zone) throws IOException {
+        for (Part part : entry.parts()) {
+            CSVFormat.RFC4180.printRecord(
+                    out,
+                    entry.isReversal() ? "reversal" : entry.type().name().toLowerCase(Locale.ROOT),
+                    TIME.format(Objects.requireNonNull(entry.time()).atZone(zone)),
+                    entry.account().orderId(),
+                    Cells.text(entry.orderReference()),
+                    entry.country(),
+                    entry.account().paymentId(),
+                    Cells.text(entry.providerReference()),
+                    entry.status(),
+                    part.gross().getCurrencyUnit().getCode(),
+                    part.rate(),
+                    part.isTaxKnown() ? signed(entry, part.gross().minus(part.tax())) : null,
+                    part.isTaxKnown() ? signed(entry, part.tax()) : null,
+                    signed(entry, part.gross()));
+        }
     }
 
-    private static String signed(Movement movement, Money amount) {
-        return (movement.type() == Movement.Type.SALE ? amount : amount.negated())
-                .getAmount()
-                .toPlainString();
+    private static String signed(Entry entry, Money amount) {
+        return (entry.isIncoming() ? amount : amount.negated()).getAmount().toPlainString();
     }
 }

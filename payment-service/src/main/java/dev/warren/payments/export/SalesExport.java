@@ -1,117 +1,110 @@
 package dev.warren.payments.export;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.warren.edge.paging.Days;
-import dev.warren.events.OrderTaxes;
-import dev.warren.events.OrderTaxes.OfOrder;
-import dev.warren.payments.export.Movements.Source;
+import dev.warren.edge.problem.Codes;
+import dev.warren.edge.problem.ProblemException;
+import dev.warren.payments.export.Admission.Permit;
+import dev.warren.payments.ledger.Bookkeeper;
+import dev.warren.payments.ledger.Ledger;
+import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.storage.TimeRange;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.scheduling.TaskExecutors;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.SynchronousSink;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Produces the CSV file of a period, one page of movements at a time. Never blocks its caller. Thread-safe. */
+/** Produces the CSV file of a period from the ledger. Never blocks its caller. Thread-safe. */
 @Singleton
 public final class SalesExport {
 
-    private final Movements movements;
-    private final TaxLookup taxes;
+    /** With one more request to order-service, this stays below the ten seconds that a gateway waits by default. */
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(4);
+
+    private final Admission admission = new Admission(InstantSource.system());
+    private final Ledger ledger;
+    private final Bookkeeper bookkeeper;
+    private final PaymentProvider provider;
     private final Scheduler blocking;
 
-    SalesExport(Movements movements, TaxLookup taxes, @Named(TaskExecutors.BLOCKING) ExecutorService executor) {
-        this.movements = movements;
-        this.taxes = taxes;
+    SalesExport(
+            Ledger ledger,
+            Bookkeeper bookkeeper,
+            PaymentProvider provider,
+            @Named(TaskExecutors.BLOCKING) ExecutorService executor) {
+        this.ledger = ledger;
+        this.bookkeeper = bookkeeper;
+        this.provider = provider;
         this.blocking = Schedulers.fromExecutor(executor, true);
     }
 
     /**
-     * Returns the chunks of the file once its first page is ready, so that an outage can still become a 503. Each
-     * further page is read only when it is requested. The chunks can be consumed once.
+     * Returns the chunks of the file once the first is ready, so that a refusal or an outage can still become a 503.
+     * Each further chunk is read only when it is requested. The chunks can be consumed once.
      *
      * @param days with a first and a last day
      */
     public Mono<Flux<byte[]>> of(Days days, ZoneId zone) {
-        var pages = new Pages(days, zone);
-        Flux<byte[]> rest = Flux.generate(sink -> {
-            try {
-                String page = pages.next();
-                if (page.isEmpty()) {
-                    sink.complete();
-                } else {
-                    sink.next(page.getBytes(StandardCharsets.UTF_8));
-                }
-            } catch (SQLException | IOException e) {
-                sink.error(e);
-            }
-        });
-        return Mono.fromCallable(() -> (SalesCsv.HEADER + pages.next()).getBytes(StandardCharsets.UTF_8))
-                .subscribeOn(blocking)
-                .map(first -> rest.subscribeOn(blocking).startWith(Mono.just(first)));
+        return Mono.fromCallable(() -> begin(TimeRange.of(days), zone)).subscribeOn(blocking);
     }
 
-    /** The position of one export. */
-    private final class Pages {
-
-        private final Days days;
-        private final ZoneId zone;
-        private final Deque<Source> sources = new ArrayDeque<>(List.of(Source.values()));
-        private @Nullable Movement last;
-
-        /** It shrinks while the orders have too many rates and returns for one reply. */
-        private int pageSize = OrderTaxes.MOST_ORDERS;
-
-        Pages(Days days, ZoneId zone) {
-            this.days = days;
-            this.zone = zone;
-        }
-
-        /** Returns the lines of the next page, or an empty text at the end. Blocks. */
-        String next() throws SQLException, IOException {
-            while (!sources.isEmpty()) {
-                List<Movement> page = movements.page(sources.getFirst(), days, last, pageSize);
-                if (page.isEmpty()) {
-                    sources.removeFirst();
-                    last = null;
-                    continue;
-                }
-                List<UUID> orderIds =
-                        page.stream().map(Movement::orderId).distinct().toList();
-                Optional<Map<UUID, OfOrder>> orders = taxes.of(orderIds);
-                if (orders.isPresent()) {
-                    last = page.getLast();
-                    pageSize = Math.min(pageSize + 1 + pageSize / 4, OrderTaxes.MOST_ORDERS);
-                    boolean areSales = sources.getFirst() == Source.PAYMENTS;
-                    return lines(page, areSales ? Map.of() : movements.reversals(orderIds), orders.get());
-                }
-                pageSize = page.size() / 2;
+    private Flux<byte[]> begin(TimeRange period, ZoneId zone) throws SQLException, IOException {
+        Permit permit = admission
+                .tryAcquire()
+                .orElseThrow(() -> unavailable("%s exports are running, which is the limit. Try again in a few seconds"
+                        .formatted(Admission.MOST_EXPORTS)));
+        boolean continues = false;
+        try {
+            if (!bookkeeper.catchUp(period.start(), TIME_TO_CATCH_UP)) {
+                throw unavailable("The ledger is still being filled for this period. Try again later");
             }
-            return "";
-        }
-
-        private String lines(List<Movement> page, Map<UUID, List<Movement>> reversals, Map<UUID, OfOrder> orders)
-                throws IOException {
-            var lines = new StringBuilder();
-            for (Movement movement : page) {
-                OfOrder order = orders.get(movement.orderId());
-                for (var part : TaxSplit.of(movement, reversals.getOrDefault(movement.orderId(), List.of()), order)) {
-                    SalesCsv.print(lines, movement, part, order, zone);
-                }
+            var chunks = new Chunks(ledger, period, zone, provider.mode());
+            Flux<byte[]> first = Flux.just(chunks.next().getBytes(UTF_8));
+            continues = chunks.hasNext();
+            return continues
+                    ? Flux.<byte[]>generate(sink -> emit(chunks, permit, sink))
+                            .subscribeOn(blocking)
+                            .startWith(first)
+                            .doOnTerminate(permit::release)
+                            .doOnCancel(permit::release)
+                    : first;
+        } finally {
+            if (!continues) {
+                permit.release();
             }
-            return lines.toString();
         }
+    }
+
+    private static void emit(Chunks chunks, Permit permit, SynchronousSink<byte[]> sink) {
+        if (!permit.renew()) {
+            sink.error(unavailable("The export gave way to another, because its client had stopped reading"));
+            return;
+        }
+        try {
+            String chunk = chunks.next();
+            if (chunk.isEmpty()) {
+                sink.complete();
+            } else {
+                sink.next(chunk.getBytes(UTF_8));
+            }
+        } catch (SQLException | IOException e) {
+            sink.error(e);
+        }
+    }
+
+    private static ProblemException unavailable(String detail) {
+        return new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, Codes.UNAVAILABLE, detail);
     }
 }

@@ -1,4 +1,4 @@
-/** Exports the sales, refunds and chargebacks of a period for bookkeeping, with their tax by rate. */
+/** Exports the ledger's entries of a period for bookkeeping, with their tax by rate. */
 @NullMarked
 package dev.warren.payments.export;
 

@@ -31,24 +31,31 @@ class ExportController {
     }
 
     /**
-     * Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is
-     * streamed. If the export fails after it has begun, the connection is closed before the response is complete.
+     * Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file has
+     * every movement that was stored before the request. From an hour after the period's end, it never changes, except
+     * for what a restore has lost. It is streamed. If the export fails after it has begun, the connection is closed
+     * before the response is complete.
      *
      * <p>The columns are {@code type}, {@code time}, {@code order_id}, {@code reference}, {@code country},
      * {@code payment_id}, {@code provider_reference}, {@code status}, {@code currency}, {@code tax_rate}, {@code net},
      * {@code tax} and {@code gross}. {@code provider_reference} is the provider's id of the payment, refund or dispute.
-     * An order that a restore has lost has no reference, country or tax. The export needs order-service.
+     * An order that a restore has lost has no reference, country or tax, and a lost payment has no {@code payment_id}.
+     * Payments of Stripe's other mode are left out.
      *
-     * <p>Sales come first, then refunds and repayments, and then chargebacks, each oldest first. A {@code sale} is
-     * {@code CAPTURED}, even if its order was cancelled, and has the time at which the shop learned of the payment. A
-     * {@code refund} is {@code PENDING} or {@code SUCCEEDED}, and has the time at which the shop requested it or
-     * learned of it. A {@code repayment} is {@code REPAID}, and has the time at which the shop first requested the
-     * refund, or recorded it. A {@code chargeback} is {@code LOST}, and has the time at which the shop learned that. It
-     * leaves the file if the bank reverses its decision.
+     * <p>Sales come first, then refunds and repayments, then chargebacks, and then reversals, each oldest first. A line
+     * has the time at which the shop learned of the movement, and the status that it had then. A {@code sale} is
+     * {@code CAPTURED}, even if its order was cancelled. A {@code refund} is {@code PENDING} or {@code SUCCEEDED}, and
+     * is not listed again when it succeeds. A {@code repayment} is {@code REPAID}, and a {@code chargeback} is
+     * {@code LOST}. A {@code reversal} undoes the line with the same {@code provider_reference}. It is {@code FAILED}
+     * or {@code CANCELLED} for a refund. It is {@code REVERSED} for a chargeback, and for the lines of a lost order
+     * whose payment a repeated checkout has adopted.
      *
-     * <p>Refunds without a date are left out. Times are approximate for payments that were adopted after a restore, and
-     * for payments and chargebacks from before the shop recorded such times. Near midnight, the provider can show
-     * another day.
+     * <p>A movement that a restore has lost returns with Stripe's time, if Stripe still has its event, which it keeps
+     * for 30 days. Refunds without a date are left out, and times are approximate for payments and chargebacks from
+     * before the shop recorded such times. Near midnight, the provider can show another day.
+     *
+     * <p>The response is 503 with {@code Retry-After} while the instance runs four other exports, while the ledger is
+     * still being filled for the period after an upgrade or a restore, or while new entries wait for order-service.
      *
      * <p>A reference that a spreadsheet would turn into a formula, a date or another number gets an apostrophe in
      * front, as does one that begins with an apostrophe. So does a formula after a semicolon or a vertical bar. Amounts

@@ -23,7 +23,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -44,13 +46,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExportIT {
 
     private static final String JANUARY = "/payments/export?from=2020-01-01&to=2020-01-31";
+    private static final String RECENT = "/payments/export?from=2021-01-01&to=9999-12-31";
     private static final String HEADER =
             "type,time,order_id,reference,country,payment_id,provider_reference,status,currency,tax_rate,net,tax,gross";
     private static final TaxAmount TAX = new TaxAmount(
             ExactRate.parse("0.19"), Money.parse("EUR 30.00"), Money.parse("EUR 5.70"), Money.parse("EUR 35.70"));
 
-    private final AtomicInteger ordersUntilOutage = new AtomicInteger(Integer.MAX_VALUE);
-    private volatile int largestReply = Integer.MAX_VALUE;
+    private volatile Runnable beforeReply = () -> {};
 
     @AutoClose
     private final StripeStandIn stripe = new StripeStandIn();
@@ -73,39 +75,24 @@ class ExportIT {
                 select lpad(n::text, 32, '0')::uuid, lpad(n::text, 32, 'a')::uuid, gen_random_uuid(), 4250, 'EUR', 'pm',
                     time, 'CAPTURED', time, false, 'pi_old_' || n, 1, time, time
                 from generate_series(1, 401) as n,
-                    lateral (select timestamptz '2020-01-31 23:00Z' + n * interval '1 second' as time) as times""");
+                    lateral (select timestamptz '2020-01-31 23:00Z' + n * interval '1 second' as time) as times;
+                delete from ledger_copy""");
         await().until(() -> client.get(JANUARY).status() == 200);
     }
 
     @AfterEach
     void endOutage() {
-        ordersUntilOutage.set(Integer.MAX_VALUE);
-        largestReply = Integer.MAX_VALUE;
+        beforeReply = () -> {};
     }
 
     private List<OfOrder> taxesOf(List<UUID> orders) {
-        if (orders.size() > largestReply) {
+        beforeReply.run();
+        if (orders.size() > 150) {
             throw new RequestException(RequestException.Reason.BAD_REQUEST, "Ask for fewer orders");
         }
-        return orders.stream().map(this::taxOf).toList();
-    }
-
-    @Test
-    void orders_that_are_too_large_for_one_reply_give_the_same_file() {
-        String usual = client.get(JANUARY).text();
-
-        largestReply = 7;
-        assertThat(client.get(JANUARY).text()).isEqualTo(usual);
-
-        largestReply = 0;
-        assertThat(client.get(JANUARY).status()).isEqualTo(503);
-    }
-
-    private OfOrder taxOf(UUID order) {
-        if (ordersUntilOutage.decrementAndGet() < 0) {
-            throw new IllegalStateException("The test's outage");
-        }
-        return new OfOrder(order, "=A1,\"B\"", "DE", List.of(TAX), List.of());
+        return orders.stream()
+                .map(it -> new OfOrder(it, "=A1,\"B\"", "DE", List.of(TAX), List.of()))
+                .toList();
     }
 
     @Test
@@ -125,33 +112,29 @@ class ExportIT {
     }
 
     @Test
-    void the_export_equals_stripe_after_refunds_a_cancellation_and_disputes() throws IOException {
+    void the_export_equals_stripe_after_refunds_a_failure_a_cancellation_and_disputes() throws IOException {
         OrderId partly = paid("pm_card_visa");
         OrderId cancelled = paid("pm_card_visa");
         OrderId lost = paid("pm_card_createDispute");
         OrderId won = paid("pm_card_createDispute");
+        OrderId failing = paid("pm_card_refundFail");
         paid("pm_card_chargeDeclined");
+        refund(failing, "5.00");
+        await().until(() -> field(failing, "refunds/0/status").equals("SUCCEEDED"));
         refund(partly, "0.33");
         refund(cancelled, "10.01");
         surroundings.cancel(cancelled);
         stripe.books().refundInDashboard(intentOf(partly), 700).orElseThrow();
-        for (var dispute : stripe.books().undecided()) {
+        for (var waiting : stripe.books().undecided()) {
             stripe.books()
                     .decide(
-                            dispute.get("id").asText(),
-                            dispute.path("payment_intent").asText().equals(intentOf(won)));
+                            waiting.get("id").asText(),
+                            waiting.path("payment_intent").asText().equals(intentOf(won)));
         }
 
-        await().untilAsserted(() -> {
-            var exported = new HashMap<String, Long>();
-            for (CSVRecord line : recent()) {
-                long cents = new BigDecimal(line.get("gross")).movePointRight(2).longValueExact();
-                exported.merge(line.get("provider_reference"), cents, Long::sum);
-            }
-            assertThat(exported).hasSize(9).isEqualTo(movedAtStripe());
-        });
+        await().untilAsserted(() -> assertThat(exported()).hasSizeGreaterThan(9).isEqualTo(movedAtStripe()));
         assertThat(recent().stream().map(it -> it.get("type")).distinct())
-                .containsExactly("sale", "refund", "chargeback");
+                .containsExactly("sale", "refund", "chargeback", "reversal");
         for (OrderId order : List.of(cancelled, lost)) {
             assertThat(recent().stream()
                             .filter(it -> it.get("order_id").equals(order.toString()))
@@ -163,17 +146,65 @@ class ExportIT {
     }
 
     @Test
-    void an_outage_at_the_first_page_is_503() {
-        ordersUntilOutage.set(0);
+    void only_an_export_waits_for_order_service_and_then_it_has_every_sale() throws IOException {
+        beforeReply = () -> {
+            throw new IllegalStateException("The test's outage");
+        };
+        OrderId order = paid("pm_card_visa");
 
-        client.get(JANUARY, "Accept", "text/csv").problem(503, "UNAVAILABLE");
+        client.get(RECENT, "Accept", "text/csv").problem(503, "UNAVAILABLE");
+
+        endOutage();
+        assertThat(exported()).containsEntry(intentOf(order), 4250L);
     }
 
     @Test
-    void an_outage_at_a_later_page_breaks_off_the_response() {
-        ordersUntilOutage.set(400);
+    void the_sale_of_a_payment_that_a_restore_lost_returns() throws IOException {
+        OrderId order = paid("pm_card_visa");
+        String intent = intentOf(order);
+        assertThat(exported()).containsKey(intent);
 
-        assertThatThrownBy(() -> client.get(JANUARY)).hasCauseInstanceOf(IOException.class);
+        surroundings.run("""
+                delete from payments where order_id = '%1$s';
+                delete from ledger where order_id = '%1$s';
+                insert into lost_payments (reference, order_id, restored_at) values ('%2$s', '%1$s', now());
+                insert into restores values (now(), now(), now())""".formatted(order, intent));
+
+        assertThat(exported()).containsEntry(intent, 4250L);
+    }
+
+    @Test
+    void of_five_exports_at_once_one_is_refused_and_the_others_are_complete() throws Exception {
+        var reply = new CompletableFuture<Void>();
+        beforeReply = reply::join;
+        paid("pm_card_visa");
+
+        try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            var files = new ExecutorCompletionService<Answer>(clients);
+            for (int i = 0; i < 5; i++) {
+                files.submit(() -> client.get(JANUARY));
+            }
+            Answer refused = files.take().get();
+            reply.complete(null);
+
+            assertThat(refused.problem(503, "UNAVAILABLE").get("detail").asText())
+                    .startsWith("4 exports are running");
+            assertThat(refused.header("Retry-After")).isNotEmpty();
+            for (int i = 0; i < 4; i++) {
+                assertThat(files.take().get().text().lines()).hasSize(1 + 2 * 401);
+            }
+        }
+        assertThat(client.get(JANUARY).status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_failure_at_a_later_page_breaks_off_the_response() {
+        surroundings.run("update ledger set parts = '!' || parts where provider_reference = 'pi_old_401'");
+        try {
+            assertThatThrownBy(() -> client.get(JANUARY)).hasCauseInstanceOf(IOException.class);
+        } finally {
+            surroundings.run("update ledger set parts = ltrim(parts, '!') where provider_reference = 'pi_old_401'");
+        }
     }
 
     @ParameterizedTest
@@ -203,10 +234,20 @@ class ExportIT {
     }
 
     private List<CSVRecord> recent() throws IOException {
-        String file =
-                client.get("/payments/export?from=2021-01-01&to=9999-12-31").text();
+        String file = client.get(RECENT).text();
         return CSVParser.parse(file, CSVFormat.RFC4180.builder().setHeader().get())
                 .getRecords();
+    }
+
+    /** Returns the cents of each provider's reference whose lines do not cancel each other. */
+    private Map<String, Long> exported() throws IOException {
+        var exported = new HashMap<String, Long>();
+        for (CSVRecord line : recent()) {
+            long cents = new BigDecimal(line.get("gross")).movePointRight(2).longValueExact();
+            exported.merge(line.get("provider_reference"), cents, Long::sum);
+        }
+        exported.values().removeIf(it -> it == 0);
+        return exported;
     }
 
     private Map<String, Long> movedAtStripe() {

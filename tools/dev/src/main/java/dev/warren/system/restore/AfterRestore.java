@@ -7,6 +7,7 @@ import dev.warren.internal.recovery.MarkerQueue;
 import dev.warren.local.RabbitAdmin.QueueView;
 import dev.warren.local.RabbitAdminException;
 import dev.warren.local.errors.LocalException;
+import dev.warren.payments.provider.OrderTimes;
 import dev.warren.system.topology.SavedListeners;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -221,6 +222,10 @@ public final class AfterRestore {
             report.accept("Recorded the restore. The lost period is from %s to %s.".formatted(restoredTo, restoredAt));
         } else {
             report.accept("Recorded the restore. No order or payment was lost.");
+        }
+        if (restored.containsKey(PAYMENTS)) {
+            report.accept("After the repairs, export the sales again for each period that has any time from %s to %s."
+                    .formatted(restoredTo.minus(OrderTimes.CLOCK_SKEW), restoredAt));
         }
         orders.allowTimeForAnswers();
         report.accept("At its start, order-service resends the requests of the waiting orders.");

@@ -174,14 +174,15 @@ final class ChaosRun {
     }
 
     /** What the services hold at rest, once everything was used. */
-    private Usage baseline(Customers customers, Warehouse warehouse) {
+    private Usage baseline(Customers customers, Warehouse warehouse) throws IOException {
         progress.setExtraMessage("warming up");
         shop(customers, 0, plan.warmUp(), WARM_UP);
-        // These requests make payment-service and user-service open their channels for replies.
+        // These requests make the services open their channels for replies.
         if (!Await.until(REST, this::listsOrdersToShip)) {
             violations.add("No order of the warm-up was ready to ship within " + REST);
         }
         warehouse.act();
+        rig.edge("payment-service").text(ExportCheck.ALL_TIME);
         var system = rig.live();
         new Quiescence(system, plan.calm()).await(REST).forEach(this::add);
         return Usage.of(system);

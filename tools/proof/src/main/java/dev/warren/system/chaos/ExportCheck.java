@@ -20,7 +20,8 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * The comparison of the shop's sales export with the payment provider's ledger, in minor units.
+ * The comparison of the shop's ledger, as its sales export shows it, with the payment provider's, in minor units. A
+ * movement and its reversal cancel each other, and a repayment is not in the provider's ledger.
  *
  * @param movements how many movements of each type the export has
  */
@@ -35,7 +36,8 @@ record ExportCheck(Map<String, Integer> movements, List<String> differences) {
                         csv, CSVFormat.RFC4180.builder().setHeader().get())
                 .getRecords();
         var differences = new ArrayList<String>();
-        compareWithLedger(lines, ledger, differences);
+        compareWithLedger(
+                lines.stream().filter(it -> !it.get("type").equals("repayment")).toList(), ledger, differences);
         lines.stream()
                 .collect(groupingBy(it -> it.get("order_id")))
                 .forEach((order, ofOrder) -> checkTax(order, ofOrder, differences));

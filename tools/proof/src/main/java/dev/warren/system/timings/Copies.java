@@ -47,6 +47,8 @@ record Copies(IsolatedShop shop, String largeCustomer, String plainOrder, String
                     'payment_id', new_id, 'user_id', customer, 'capture_reference', 'pi_' || n, 'deadline', null,
                     'requested_at', moment, 'captured_at', moment"""),
             new Table("payments", "refunds", OF_ORDER, "true", "'id', new_id, 'created_at', moment"),
+            new Table("payments", "ledger", OF_ORDER, "true", """
+                    'payment_id', new_id, 'capture_reference', 'pi_' || n, 'movement_id', new_id, 'time', moment"""),
             new Table("users", "reservations", OF_ORDER, "true", "'user_id', customer"),
             new Table("users", "notes", OF_ORDER, "true", "'id', new_id, 'user_id', customer, 'key_hash', null"),
             new Table("users", "accounts", "user_id = '{customer}'", "n % 10 = 1", """

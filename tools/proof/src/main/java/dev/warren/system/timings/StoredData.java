@@ -53,6 +53,9 @@ final class StoredData {
         smallOrder = confirm(largeCustomer, 1);
         largeOrder = confirm(largeCustomer, MANY_ITEMS);
         copies = new Copies(shop, largeCustomer, smallOrder, returnedOrder());
+        // An export makes the ledger book these orders, whose entries are copied too.
+        String export = "GET /payments/export?from=1970-01-01&to=1970-01-01";
+        client.send(client.request(export, "", client.operator).build(), 200);
         afterKnownOrders = Instant.now().plusSeconds(1);
     }
 

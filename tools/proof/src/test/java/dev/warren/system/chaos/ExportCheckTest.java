@@ -31,6 +31,19 @@ class ExportCheckTest {
                 .isEqualTo(new ExportCheck(Map.of("sale", 1, "refund", 1), List.of()));
     }
 
+    @Test
+    void a_reversed_refund_and_its_repayment_are_not_at_the_provider() throws IOException {
+        String export = EXPORT + """
+                reversal,%1$s,re_1,EUR,10.00,1.90,11.90
+                reversal,%1$s,re_1,EUR,,,1.00
+                repayment,%1$s,re_1,EUR,-10.00,-1.90,-11.90
+                repayment,%1$s,re_1,EUR,,,-1.00
+                """.formatted(ORDER);
+
+        assertThat(ExportCheck.of(export, LEDGER.subList(0, 1)).differences()).isEmpty();
+        assertThat(ExportCheck.of(export, LEDGER).differences()).hasSize(1);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,6 +1,7 @@
 package dev.warren.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.NeedsLocalNode;
 import dev.warren.system.rig.Rig;
@@ -11,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Exports {@code -Dwarren.exported-orders} orders through order-service's gateway, from services with their usual heap.
- * Each order has two rates, and one in ten is refunded. The test checks the sums and prints the time.
+ * Each order has two rates, and one in ten is refunded. They are stored as before an upgrade, so the ledger first
+ * copies them. The test checks the sums and prints the times.
  */
 @EnabledIfSystemProperty(named = "warren.exported-orders", matches = "\\d+")
 @Tag("slow")
@@ -54,14 +57,27 @@ class ExportAtScaleIT {
             update payments set status = 'REFUNDED', is_cancelled = true, refund_reference = 're_' || capture_reference
             where capture_reference like '%0'""";
 
+    private static final String UPGRADE = "delete from ledger_queue; delete from ledger_copy";
+
     @Test
     void the_file_has_the_tax_of_every_sale_and_refund() throws Exception {
         try (var rig = Rig.at(Site.ofTest("export")).start();
                 var http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .build()) {
+            String earliest = "/payments/export?from=1970-01-01&to=1970-01-01";
+            rig.edge("payment-service").text(earliest);
             run(rig, "order-service", STORE_ORDERS);
-            run(rig, "payment-service", STORE_PAYMENTS + "; " + REFUND);
+            run(rig, "payment-service", String.join("; ", STORE_PAYMENTS, REFUND, UPGRADE));
+
+            long upgraded = System.nanoTime();
+            var probe = HttpRequest.newBuilder(rig.edge("payment-service").uri(earliest))
+                    .build();
+            await().atMost(Duration.ofHours(1))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> http.send(probe, BodyHandlers.discarding()).statusCode() != 503);
+            double seconds = (System.nanoTime() - upgraded) / 1e9;
+            System.out.printf(Locale.ROOT, "Copied %s orders in %.1f s%n", ORDERS, seconds);
             URI export = rig.edge("order-service").uri("/payments/export?from=2026-01-01&to=2026-12-31");
 
             long begun = System.nanoTime();

@@ -142,6 +142,7 @@ class RestoreIT {
         Instant tooLate = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         assertThat(afterRestore(tooLate))
                 .anyMatch(it -> it.matches("Removed [1-9].* in user-service.events."))
+                .anyMatch(it -> it.contains("from %s to".formatted(tooLate.minusSeconds(600))) && it.contains("export"))
                 .noneMatch(it -> it.contains("publishes its own again"));
         afterRestore(tooLate);
         assertThat(ask("payment-service", "select restored_at from restores"))

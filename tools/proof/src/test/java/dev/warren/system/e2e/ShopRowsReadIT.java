@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,9 @@ class ShopRowsReadIT {
         from pg_attribute join pg_type on pg_type.oid = atttypid
         where attrelid = ?::regclass and attnum > 0 and attidentity = '' group by attrelid""";
 
+    /** One has only the work that is still to do, and the other one row. */
+    private static final Set<String> NEVER_FULL = Set.of("ledger_queue", "ledger_copy");
+
     private record Table(String service, String name) {}
 
     private record Insert(Table table, String transaction) {}
@@ -83,6 +87,9 @@ class ShopRowsReadIT {
                 "insert into prices values (gen_random_uuid(), 'book', 'EUR', 100)");
         Map<Table, Long> empty = measure(rig);
         for (Table table : empty.keySet()) {
+            if (NEVER_FULL.contains(table.name())) {
+                continue;
+            }
             try (var connection = rig.database().connect(table.service())) {
                 String fill = Sql.select(
                                 connection, FILL, row -> row.text("sql"), ROWS, LARGE_CUSTOMER, ROWS, table.name())

@@ -1,6 +1,7 @@
 package dev.warren.system.e2e;
 
 import dev.warren.system.rig.Rig;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -28,7 +29,9 @@ record Snapshot(Map<String, String> tables, long mails) {
     private static final String DIGEST =
             "select count(*) || ' rows, ' || coalesce(md5(string_agg(t::text, ';' order by t::text)), '-') from \"%s\" t";
 
-    static Snapshot of(Rig system) throws SQLException {
+    static Snapshot of(Rig system) throws IOException, SQLException {
+        // An export makes the ledger catch up, which it would otherwise do in the background.
+        system.edge("payment-service").text("/payments/export?from=1970-01-01&to=1970-01-01");
         var tables = new TreeMap<String, String>();
         for (String service : system.names()) {
             try (Connection database = system.database().connect(service)) {

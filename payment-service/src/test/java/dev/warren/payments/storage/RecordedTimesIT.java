@@ -1,4 +1,4 @@
-package dev.warren.payments.export;
+package dev.warren.payments.storage;
 
 import static dev.warren.payments.Fixtures.LATER;
 import static dev.warren.payments.Fixtures.ORDER;
@@ -7,36 +7,27 @@ import static dev.warren.payments.Fixtures.TOTAL;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import dev.warren.edge.paging.Days;
 import dev.warren.events.PaymentStep.Outcome;
 import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.States.Change;
+import dev.warren.messaging.database.Sql;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentDecider;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.PaymentInput.RefundAnswered;
 import dev.warren.payments.domain.ProviderCall;
-import dev.warren.payments.export.Movement.Type;
-import dev.warren.payments.export.Movements.Source;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.Dispute;
-import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
-import dev.warren.payments.storage.PaymentStates;
-import dev.warren.payments.storage.PaymentSummary;
-import dev.warren.payments.storage.Payments;
-import dev.warren.payments.storage.TimeRange;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The database records captures and chargebacks from the columns that every release writes. */
 @Tag("slow")
-class MovementsIT {
+class RecordedTimesIT {
 
     @RegisterExtension
     static final MigratedDatabase DATABASE = new MigratedDatabase();
@@ -56,10 +47,8 @@ class MovementsIT {
     private static final Instant MONDAY = Instant.parse("2026-03-02T23:59:59.999Z");
     private static final Instant TUESDAY = MONDAY.plusMillis(1);
     private static final Instant WEDNESDAY = Instant.parse("2026-03-04T12:00:00Z");
-    private static final Days ALWAYS = Days.between("0001-01-01", "9999-12-31", UTC);
     private static final PaymentInput TAKEN = Fixtures.capture(new CaptureAnswer.Taken("pi_1"));
 
-    private final Movements movements = new Movements(DATABASE);
     private @Nullable Payment state;
 
     @ParameterizedTest
@@ -68,7 +57,7 @@ class MovementsIT {
         save(Fixtures.anOrderCancelledBeforeItsPayment());
         save(payment);
 
-        assertThat(all(Source.PAYMENTS, ALWAYS)).hasSize(isCaptured(payment) ? 1 : 0);
+        assertThat(captureTimes()).hasSize(isCaptured(payment) ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -78,72 +67,7 @@ class MovementsIT {
 
         fillTimes();
 
-        assertThat(all(Source.PAYMENTS, ALWAYS)).hasSize(isCaptured(payment) ? 1 : 0);
-    }
-
-    @Test
-    void a_sale_keeps_its_day_when_it_is_refunded_on_another() throws SQLException {
-        apply(START, Fixtures.REQUESTED);
-        apply(MONDAY, TAKEN);
-        apply(TUESDAY, Fixtures.CANCELLED);
-        assertThat(all(Source.REFUNDS, ALWAYS)).as("before the confirmation").isEmpty();
-        apply(WEDNESDAY, Fixtures.refund(RefundStatus.SUCCEEDED));
-
-        assertThat(all(Source.PAYMENTS, day("2026-03-02")))
-                .extracting(Movement::type, Movement::time, Movement::amount, Movement::providerReference)
-                .containsExactly(tuple(Type.SALE, MONDAY, TOTAL, "pi_1"));
-        assertThat(all(Source.REFUNDS, day("2026-03-03")))
-                .extracting(Movement::type, Movement::time, Movement::amount, Movement::key)
-                .containsExactly(tuple(Type.REFUND, TUESDAY, TOTAL, "refund-" + ORDER));
-        assertThat(all(Source.PAYMENTS, day("2026-03-03"))).isEmpty();
-        assertThat(all(Source.REFUNDS, day("2026-03-02"))).isEmpty();
-    }
-
-    @Test
-    void a_failed_refund_is_left_out_until_it_is_repaid() throws SQLException {
-        save(Fixtures.aCapturedPayment());
-        apply(MONDAY, Fixtures.CANCELLED);
-        apply(TUESDAY, Fixtures.refund(RefundStatus.FAILED));
-        assertThat(all(Source.REFUNDS, ALWAYS)).isEmpty();
-        assertThat(movements.reversals(List.of(ORDER.value()))).isEmpty();
-
-        apply(WEDNESDAY, new PaymentInput.RepaymentRecorded(ORDER));
-
-        assertThat(all(Source.REFUNDS, ALWAYS))
-                .extracting(Movement::type, Movement::time)
-                .containsExactly(tuple(Type.REPAYMENT, MONDAY));
-    }
-
-    @Test
-    void a_failed_refund_is_replaced_at_the_time_of_its_retry() throws SQLException {
-        save(Fixtures.aCapturedPayment());
-        apply(MONDAY, Fixtures.CANCELLED);
-        apply(TUESDAY, Fixtures.refund(RefundStatus.FAILED));
-        apply(WEDNESDAY, new PaymentInput.RetryAsked(ORDER));
-
-        assertThat(movements.reversals(List.of(ORDER.value())).get(ORDER.value()))
-                .extracting(Movement::time, Movement::replacedAt)
-                .containsExactly(tuple(MONDAY, WEDNESDAY), tuple(WEDNESDAY, null));
-    }
-
-    @Test
-    void a_chargeback_keeps_the_time_of_its_loss_and_ends_if_the_bank_reverses_it() throws SQLException {
-        var part = Money.parse("EUR 10.00");
-        save(Fixtures.aCapturedPayment());
-        dispute(LATER, part, null);
-        assertThat(all(Source.CHARGEBACKS, ALWAYS)).isEmpty();
-
-        dispute(MONDAY, part, Outcome.LOST);
-        apply(TUESDAY, Fixtures.CANCELLED);
-        assertThat(all(Source.CHARGEBACKS, day("2026-03-02")))
-                .extracting(Movement::time, Movement::amount, Movement::providerReference)
-                .containsExactly(tuple(MONDAY, part, "dp_1"));
-        assertThat(movements.reversals(List.of(ORDER.value())).get(ORDER.value()))
-                .extracting(Movement::type)
-                .containsExactly(Type.CHARGEBACK, Type.REFUND);
-
-        dispute(WEDNESDAY, part, Outcome.WON);
-        assertThat(all(Source.CHARGEBACKS, ALWAYS)).isEmpty();
+        assertThat(captureTimes()).hasSize(isCaptured(payment) ? 1 : 0);
     }
 
     @Test
@@ -151,7 +75,8 @@ class MovementsIT {
         save(Fixtures.aCapturedPayment());
         dispute(MONDAY, Money.parse("USD 1.00"), Outcome.LOST);
 
-        assertThat(all(Source.CHARGEBACKS, ALWAYS)).extracting(Movement::amount).containsExactly(TOTAL);
+        assertThat(Sql.select(DATABASE, "select from chargebacks where amount is null", _ -> true))
+                .hasSize(1);
     }
 
     @Test
@@ -161,17 +86,17 @@ class MovementsIT {
         dispute(TUESDAY, TOTAL, Outcome.LOST);
         forgetTimes();
         fillTimes();
-        assertThat(all(Source.PAYMENTS, ALWAYS)).extracting(Movement::time).containsExactly(MONDAY);
-        assertThat(all(Source.CHARGEBACKS, ALWAYS)).extracting(Movement::time).containsExactly(TUESDAY);
+        assertThat(captureTimes()).containsExactly(MONDAY);
+        assertThat(chargebackTimes()).containsExactly(TUESDAY);
 
         apply(WEDNESDAY, Fixtures.CANCELLED);
         forgetTimes();
         fillTimes();
-        assertThat(all(Source.PAYMENTS, ALWAYS)).extracting(Movement::time).containsExactly(START);
+        assertThat(captureTimes()).containsExactly(START);
     }
 
     @Test
-    void the_migration_and_the_pages_reach_every_movement_of_one_millisecond() throws Exception {
+    void the_migration_reaches_every_payment() throws Exception {
         save(Fixtures.after(Fixtures.aDisputedPayment(), Fixtures.dispute(Outcome.LOST)));
         DATABASE.executeAsOwner("""
                 insert into payments
@@ -180,11 +105,8 @@ class MovementsIT {
 
         fillTimes();
 
-        for (Source source : List.of(Source.PAYMENTS, Source.CHARGEBACKS)) {
-            List<UUID> orders =
-                    all(source, ALWAYS).stream().map(Movement::orderId).toList();
-            assertThat(orders).hasSize(5002).doesNotHaveDuplicates();
-        }
+        assertThat(captureTimes()).hasSize(5002);
+        assertThat(chargebackTimes()).hasSize(5002);
     }
 
     @Test
@@ -202,8 +124,8 @@ class MovementsIT {
         var second = payments.captured(
                 times, Optional.empty(), Optional.of(first.getLast().id()), 3);
 
-        assertThat(first).map(MovementsIT::number).containsExactly(3L, 2L, 5L);
-        assertThat(second).map(MovementsIT::number).containsExactly(4L);
+        assertThat(first).map(RecordedTimesIT::number).containsExactly(3L, 2L, 5L);
+        assertThat(second).map(RecordedTimesIT::number).containsExactly(4L);
     }
 
     private static long number(PaymentSummary payment) {
@@ -214,16 +136,13 @@ class MovementsIT {
         return (payment instanceof Payment.Unresolved it ? it.was() : payment) instanceof Payment.Captured;
     }
 
-    private static Days day(String day) {
-        return Days.between(day, day, UTC);
+    private static List<Instant> captureTimes() throws SQLException {
+        return Sql.select(
+                DATABASE, "select captured_at from payments where captured_at is not null", it -> it.time("captured_at"));
     }
 
-    private List<Movement> all(Source source, Days days) throws SQLException {
-        var all = new ArrayList<Movement>();
-        while (all.addAll(movements.page(source, days, all.isEmpty() ? null : all.getLast(), 200))) {
-            assertThat(all.size()).isLessThan(10_000);
-        }
-        return all;
+    private static List<Instant> chargebackTimes() throws SQLException {
+        return Sql.select(DATABASE, "select lost_at from chargebacks", it -> it.time("lost_at"));
     }
 
     private void dispute(Instant now, Money amount, @Nullable Outcome outcome) throws SQLException {
@@ -251,7 +170,7 @@ class MovementsIT {
     }
 
     private static void fillTimes() throws IOException, SQLException {
-        try (var script = MovementsIT.class.getResourceAsStream(
+        try (var script = RecordedTimesIT.class.getResourceAsStream(
                 "/db/migration/V016__fill_times_of_captures_and_chargebacks.sql")) {
             DATABASE.executeAsOwner(new String(script.readAllBytes(), UTF_8));
         }
