@@ -187,7 +187,7 @@ final class OrderStage extends Stage {
                         .distinct()
                         .toList();
                 Boolean shipped = kinds.size() == 1 ? kinds.getFirst() : null;
-                yield new OrderInput.ReturnItems(order, units(event), it.restock(), shipped, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of(event.id(), version));
+                yield new OrderInput.ReturnItems(order, units(event), it.restock(), shipped, it.refund(), new ReturnTerms(Provider.SIMULATED, true, it.unassigned()), Submission.of(event.id(), version));
             }
             default -> null;
         };

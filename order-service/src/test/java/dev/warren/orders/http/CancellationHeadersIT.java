@@ -47,7 +47,7 @@ class CancellationHeadersIT {
             service.publish(new PaymentCaptured(new PaymentId(UUID.randomUUID()), shipped, USER, TOTAL, "capture-1"));
             headers(service, shipped, "order.confirmed.v1");
             service.post("/orders/%s/fulfill".formatted(shipped), "");
-            service.cancel(shipped.toString());
+            service.post("/orders/%s/cancel".formatted(shipped), "{\"refundShipped\":true}");
             assertThat(headers(service, shipped, CANCELLED)).isEqualTo(Map.of("order-fulfilled", "true"));
         }
     }

@@ -122,7 +122,7 @@ class StaffActionsIT {
         try (var payments = service.nothingIsHeld()) {
             await().until(() -> post(path + "/fulfill", "", BACKEND).status() == 202);
         }
-        post(path + "/cancel", "", TestTokens.operator("night shift")).json(202);
+        post(path + "/cancel", "{\"refundShipped\":true}", TestTokens.operator("night shift")).json(202);
 
         assertThat(actionsFor(id)).containsExactly("backend: a fulfillment", "night shift: a cancellation");
     }
@@ -138,13 +138,13 @@ class StaffActionsIT {
         try (var payments = service.nothingIsHeld()) {
             await().until(() ->
                     post(path + "/fulfill", "{\"carrier\":\"UPS\"}", BACKEND).status() == 202);
-        }
-        for (int i = 0; i < 2; i++) {
-            service.client()
-                    .send("PUT", path + "/shipments/1", "{\"carrier\":\"GLS\"}", headers)
-                    .json(202);
-            assertThat(service.post(path + "/returns", unit, headers).json(202).findValuesAsText("requestedBy"))
-                    .containsExactly("backend");
+            for (int i = 0; i < 2; i++) {
+                service.client()
+                        .send("PUT", path + "/shipments/1", "{\"carrier\":\"GLS\"}", headers)
+                        .json(202);
+                assertThat(service.post(path + "/returns", unit, headers).json(202).findValuesAsText("requestedBy"))
+                        .containsExactly("backend");
+            }
         }
 
         assertThat(actionsFor(id))
