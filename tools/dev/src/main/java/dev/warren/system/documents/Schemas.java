@@ -41,6 +41,7 @@ final class Schemas {
             Map.entry("TaxAmount", Set.of("rate")),
             Map.entry("ShipmentView", Set.of("carrier", "trackingNumber", "trackingUrl")),
             Map.entry("ShippedUnits", Set.of("name")),
+            Map.entry("OrderEventView", Set.of("author")),
             Map.entry("ReturnView", Set.of("requestedBy")),
             Map.entry("ReturnedUnits", Set.of("sku")),
             Map.entry("CustomerData", Set.of("notes")),

@@ -48,6 +48,14 @@ ReturnsController.NewReturn:
   restock: true
   shipped: true
   expectedVersion: 4
+ReturnsController.PlannedReturn:
+  items: [{line: 1, quantity: 1}]
+  shipped: true
+ReturnsController.ReturnPreview:
+  worth: {amount: "12.50", currency: EUR}
+  unassigned: {amount: "0.00", currency: EUR}
+CancellationController.Cancellation:
+  expectedVersion: 3
 ApprovalsController.Approver:
   name: stock
   running: true
@@ -84,6 +92,7 @@ AddressRequest: &address
   city: Berlin
   country: DE
 Address: *address
+AddressChange: *address
 UserOrders:
   user: *ada
   degraded: false

@@ -46,6 +46,8 @@ final class RouteRows {
                     {"carrier": "UPS"}"""),
             write(202, "POST /orders/{newShipped}/returns", """
                     {"items": [{items}], "restock": true, "expectedVersion": {version}}""").withLarge(ITEMS),
+            write(200, "POST /orders/{newShipped}/returns/preview", """
+                    {"items": [{items}]}""").withLarge(ITEMS),
             write(202, "POST /orders/{newWaiting}/resend", ""),
             write(200, "POST /orders/waiting/resend?cause={newCause}", ""),
             read("GET /prices?sku=ARTICLE-1" + AS_CUSTOMER),

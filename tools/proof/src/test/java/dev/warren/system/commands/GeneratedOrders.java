@@ -132,7 +132,7 @@ final class GeneratedOrders {
         return switch (action) {
             case RESEND_REQUEST -> isAccepted(shop.post(path + "/resend"));
             case FULFILL -> isAccepted(shop.post(path + "/fulfill"));
-            case CANCEL -> isAccepted(shop.post(path + "/cancel"));
+            case CANCEL -> isAccepted(shop.post(path + "/cancel", Map.of("refundShipped", true)));
             case ERASE_USER -> isAccepted(shop.delete("/users/" + order.user()));
             case RESEND_EMAIL -> postToFirst("/notifications", order, "resend", Map.of());
             case REFUND ->

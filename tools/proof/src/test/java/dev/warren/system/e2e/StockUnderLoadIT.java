@@ -66,7 +66,7 @@ class StockUnderLoadIT {
 
         shop.post("/orders/%s/fulfill".formatted(sold.getFirst()));
         for (String order : sold) {
-            shop.post("/orders/%s/cancel".formatted(order));
+            shop.post("/orders/%s/cancel".formatted(order), Map.of("refundShipped", true));
         }
         awaitAvailable(UNITS - 1);
         for (String order : place("crash", UNITS - 1, "pm_card_chargeDeclined")) {
