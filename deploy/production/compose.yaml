@@ -239,6 +239,22 @@ services:
       - ../../production:/production:ro,z
       - ./compose.yaml:/app/compose.yaml:ro,z
 
+  # Refuses an upgrade or a restore that could stop the checkout. It reads the settings from standard input.
+  upgrade-check:
+    <<: *job
+    profiles: [jobs]
+    environment: { LC_ALL: C.UTF-8 }
+    entrypoint:
+      - java
+      - -XX:TieredStopAtLevel=1
+      - -Dlogback.configurationFile=launcher-logback.xml
+      - -cp
+      - app.jar
+      - dev.warren.system.production.ServerUpgrade
+      - /secrets
+    volumes:
+      - passwords:/secrets:ro
+
   tools:
     <<: *job
     profiles: [jobs]

@@ -40,7 +40,7 @@ async function run(step) {
   try {
     await step();
   } catch (error) {
-    if (error.status === 401 || error.status === 403) {
+    if (error.status === 401 || (error.status === 403 && !error.message.includes("ORDERS_BACKEND_ONLY"))) {
       askToSignIn("Your token is missing, has expired or belongs to another user. Sign in to continue.");
     } else {
       show(error.message);

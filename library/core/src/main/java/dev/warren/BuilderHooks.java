@@ -103,6 +103,11 @@ record BuilderHooks(Description service, EngineOptions options) implements Frame
     }
 
     @Override
+    public void checkBeforeMigrations(Sql.Work<List<String>> problems) {
+        options.upgradeCheck = problems;
+    }
+
+    @Override
     public void watchQueues(List<String> queues) {
         service.routing.watchedQueues.addAll(queues);
     }

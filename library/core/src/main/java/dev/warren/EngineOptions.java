@@ -47,6 +47,8 @@ final class EngineOptions {
     Tracing tracing = Tracing.none();
     Sql.Work<List<String>> tableCheck = transaction -> List.of();
 
+    Sql.@Nullable Work<List<String>> upgradeCheck;
+
     EngineOptions(Description service) {
         this.service = service;
     }

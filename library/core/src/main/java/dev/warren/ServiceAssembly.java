@@ -57,6 +57,7 @@ final class ServiceAssembly {
 
     private final Description service;
     private final @Nullable Hosting hosting;
+    private final Sql.@Nullable Work<List<String>> upgradeCheck;
     private final Duration timeout;
     private final Engine engine;
     private final StartupCheck check;
@@ -75,6 +76,7 @@ final class ServiceAssembly {
         this.service = service;
         this.timeout = timeout;
         hosting = service.hosting;
+        upgradeCheck = options.upgradeCheck;
         DataSource database = options.given(options.database, "database");
         ConnectionFactory broker = options.given(options.broker, "broker");
         var aged = new ArrayList<>(List.of(Predecessors.FORGOTTEN, WaitingEvents.FORGOTTEN));
@@ -151,6 +153,9 @@ final class ServiceAssembly {
                     sagas.recoveryWarnings()::of,
                     !service.repeats.isEmpty());
             RunningService parts = engine.create(definition, instances);
+            if (upgradeCheck != null) {
+                parts.path.checkBeforeMigrations(upgradeCheck);
+            }
             Assembled own = assemble(parts);
             assembled.complete(own);
             startParts(parts, own);

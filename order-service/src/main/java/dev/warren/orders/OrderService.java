@@ -32,14 +32,18 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderSaga;
 import dev.warren.orders.storage.OrderStates;
 import dev.warren.orders.storage.TaxAnswers;
+import dev.warren.orders.upgrade.UpgradeCheck;
+import dev.warren.orders.upgrade.UpgradeSettings;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.micronaut.context.annotation.Value;
+import io.micronaut.context.env.Environment;
 import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.convert.ConversionService;
 import io.micronaut.runtime.Micronaut;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +73,7 @@ public final class OrderService {
             OrderStates states,
             UnfinishedOrders unfinished,
             TaxAnswers taxes,
+            UpgradeCheck upgrade,
             LiveSettings live)
             throws InterruptedException {
         List<String> approvers = approvals.approvers();
@@ -81,10 +86,22 @@ public final class OrderService {
                     approvals.approvalDeadline());
         }
         return host.readingJournal()
+                .checkingUpgrade(upgrade::problems)
                 .configure(DESCRIPTION)
                 .answers(EventContract.request(Catalogue.OPEN_ORDERS), unfinished::of)
                 .answers(EventContract.request(Catalogue.ORDER_TAXES), taxes::of)
                 .start(new OrderSaga(live.follow(deadlines), approvals), states);
+    }
+
+    @Singleton
+    UpgradeCheck upgradeCheck(Environment environment, UpgradeSettings settings) {
+        boolean isSecured = environment.getProperty("micronaut.security.enabled", Boolean.class, false);
+        Optional<String> backendOnly = environment.getProperty("orders.backend-only", String.class);
+        // Micronaut reads an empty value as false, which would let customers order although nobody chose that.
+        if (isSecured && backendOnly.filter(String::isBlank).isPresent()) {
+            throw new ConfigurationException("orders.backend-only must be true or false but was empty");
+        }
+        return new UpgradeCheck(isSecured, backendOnly.isPresent(), settings.chargesHaveRates());
     }
 
     @Context

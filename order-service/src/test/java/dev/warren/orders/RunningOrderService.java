@@ -26,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +70,14 @@ public final class RunningOrderService extends TestInfrastructure {
     /** Starts several instances, which are asked in turn. */
     public static RunningOrderService start(int instances, Map<String, ?> configuration) {
         return new RunningOrderService(instances, configuration);
+    }
+
+    /** Customers may order, so that a secured test needs no backend. */
+    @Override
+    public Map<String, String> properties() {
+        var properties = new HashMap<>(super.properties());
+        properties.put("orders.backend-only", "false");
+        return properties;
     }
 
     public URI uri() {

@@ -23,15 +23,16 @@ import org.jspecify.annotations.Nullable;
  *     only staff can cancel a confirmed order. A change also applies to existing orders
  * @param returnUrls the URLs that an order may name as its {@code returnUrl}, separated by commas. Each also allows the
  *     paths below it, and any query
- * @param backendOnly whether only an operator's token may place orders. Set it if your backend adds shipping or tax,
- *     which a customer could otherwise avoid by ordering directly
+ * @param backendOnly whether only an operator's token may place orders. With false, a customer's token can order
+ *     too, at the listed prices and without the shipping or tax that your backend adds. A secured shop with orders from
+ *     format 16 or earlier has no default, and must set it
  */
 @Context
 @ConfigurationProperties("orders")
 public record CheckoutRules(
         @Bindable(defaultValue = "0s") Duration cancellationWindow,
         @Nullable List<String> returnUrls,
-        @Bindable(defaultValue = "false") boolean backendOnly) {
+        @Bindable(defaultValue = "true") boolean backendOnly) {
 
     /** Browsers resolve these segments, also if they are encoded, and so would leave the allowed path. */
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|[/\\\\])\\.\\.?([/\\\\;]|$)");
@@ -56,7 +57,8 @@ public record CheckoutRules(
                     HttpStatus.FORBIDDEN,
                     "FORBIDDEN",
                     "A customer's token cannot place an order, because orders.backend-only is true. Order through"
-                            + " the shop's backend");
+                            + " the shop's backend. A shop that adds no shipping or tax there can set"
+                            + " ORDERS_BACKEND_ONLY=false");
         }
         for (int i = 0; i < request.items().size(); i++) {
             OrderRequest.Item item = request.items().get(i);

@@ -82,14 +82,16 @@ class SecuredOrdersIT {
     }
 
     @Test
-    void a_shop_can_require_that_its_backend_places_the_orders() {
-        var settings = settings();
-        settings.put("orders.backend-only", "true");
-        try (var strict = RunningOrderService.start(settings)) {
-            Answer refused = strict.post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + CUSTOMER);
+    void only_the_backend_places_orders_by_default_and_a_new_shop_with_orders_starts_without_the_setting() {
+        post("/orders", Bodies.anOrder(), OPERATOR).json(202);
+        var properties = shop.properties();
+        properties.remove("orders.backend-only");
+        try (var strict = RunningService.start(properties, settings())) {
+            Answer refused = strict.client().post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + CUSTOMER);
 
-            assertThat(refused.problem(403, "FORBIDDEN").get("detail").asText()).contains("orders.backend-only");
-            strict.post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + OPERATOR)
+            assertThat(refused.problem(403, "FORBIDDEN").get("detail").asText()).contains("ORDERS_BACKEND_ONLY=false");
+            strict.client()
+                    .post("/orders", Bodies.anOrder(), "Authorization", "Bearer " + OPERATOR)
                     .json(202);
         }
     }

@@ -47,6 +47,7 @@ public final class Migrations {
     private final Duration progressTold;
     private volatile String underway = "";
     private @Nullable String service;
+    private Sql.@Nullable Work<List<String>> firstCheck;
 
     /** @param database the connections of the application's role */
     public Migrations(DataSource database, MigrationsConfiguration settings) {
@@ -70,11 +71,17 @@ public final class Migrations {
         return this;
     }
 
+    /** Makes {@link #run} refuse, before it changes anything, if this check returns a problem. Each is one line. */
+    public void checkFirst(Sql.Work<List<String>> problems) {
+        firstCheck = problems;
+    }
+
     /**
      * Blocks until the tables are up to date and the application's role is found to fit them. Several processes at once take turns. What was
      * ended half-way is taken up again by the next call, of whatever process.
      *
      * @throws MigrationsRefused {@code NOT_THE_OWNER}, {@code TABLES_WITHHELD}, {@code MORE_THAN_DML}: roles have to be changed first
+     * @throws MigrationsRefused {@code UPGRADE_REFUSED}: the result of {@link #checkFirst}
      * @throws UnsupportedDatabaseException {@code NOT_POSTGRESQL}
      * @throws NameClashException {@code TABLE_NAME_IN_USE}, {@code TABLES_IN_ANOTHER_SCHEMA}
      * @throws MigrationsDelayed {@code TABLE_IN_USE}: to be called again
@@ -82,6 +89,10 @@ public final class Migrations {
      */
     public void run() throws SQLException {
         checkDatabase();
+        List<String> problems = firstCheck == null ? List.of() : Sql.transact(database, firstCheck);
+        if (!problems.isEmpty()) {
+            throw new MigrationsRefused("UPGRADE_REFUSED: " + String.join(" ", problems));
+        }
         var ownPool = MigrationConnections.ownPool(database, settings);
         if (ownPool.isPresent()) {
             migrateWithProgress(ownPool.get());

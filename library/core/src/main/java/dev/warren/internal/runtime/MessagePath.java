@@ -35,6 +35,7 @@ import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Supervisor;
 import dev.warren.internal.support.Waits;
 import dev.warren.messaging.Commands;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -70,6 +71,7 @@ public final class MessagePath {
     final Optional<DeciderLoop<?, ?, ?, ?>> decider;
     final Thread sweeping;
     final Optional<Thread> deciding;
+    private final Migrations migrations;
     private final SchemaSetup preparation;
     private final TableOwner owner;
     final CountDownLatch stopping = new CountDownLatch(1);
@@ -90,8 +92,8 @@ public final class MessagePath {
         this.participant = participant;
         this.resources = resources;
         owner = new TableOwner(participant, resources.database());
-        preparation = new SchemaSetup(
-                new Migrations(resources.database(), configuration.migrations()).of(participant.name()));
+        migrations = new Migrations(resources.database(), configuration.migrations()).of(participant.name());
+        preparation = new SchemaSetup(migrations);
         relay = new Relay(
                 resources.links().publishing(),
                 // Not a copy of a consumed event, and not one with personal data.
@@ -192,6 +194,11 @@ public final class MessagePath {
                 .or(() -> decider.map(DeciderLoop::databaseProblem))
                 .or(() -> Optional.ofNullable(sweep.outage()))
                 .or(() -> Optional.ofNullable(deliveries.outages().cause()));
+    }
+
+    /** Postpones the migrations while the check has a result. Call it before the start. */
+    public void checkBeforeMigrations(Sql.Work<List<String>> problems) {
+        migrations.checkFirst(problems);
     }
 
     /** Whether tables are being made or changed, which may take hours. */

@@ -70,6 +70,12 @@ public interface FrameworkHooks {
      */
     void checkTables(Sql.Work<List<String>> problems);
 
+    /**
+     * Sets a check that runs before each attempt to migrate, on the tables of any release or on none. While it has a
+     * result, nothing is migrated and the service is not ready.
+     */
+    void checkBeforeMigrations(Sql.Work<List<String>> problems);
+
     /** Makes health report these queues of the application while they have messages but no consumer. */
     void watchQueues(List<String> queues);
 

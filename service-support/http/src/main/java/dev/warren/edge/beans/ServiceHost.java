@@ -19,6 +19,7 @@ import dev.warren.internal.runtime.RunningService;
 import dev.warren.internal.spi.FrameworkHooks;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Settings;
+import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Formats;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
@@ -49,6 +50,7 @@ public final class ServiceHost {
     private final DatabaseClock clock;
 
     private boolean readsJournal;
+    private Sql.@Nullable Work<List<String>> upgradeCheck;
     private volatile @Nullable RunningService service;
 
     ServiceHost(
@@ -74,6 +76,12 @@ public final class ServiceHost {
         return this;
     }
 
+    /** Makes the service neither migrate nor become ready while the check returns a problem. */
+    public ServiceHost checkingUpgrade(Sql.Work<List<String>> problems) {
+        upgradeCheck = problems;
+        return this;
+    }
+
     /**
      * Returns the service's builder, ready for its request handlers and {@code start(decider, states)}. That start does
      * not wait for the database or the broker. Health reports what the service waits for, and commands fail with
@@ -87,6 +95,9 @@ public final class ServiceHost {
                 .meterRegistry(meters);
         if (telemetry != null) {
             builder.tracing(telemetry);
+        }
+        if (upgradeCheck != null) {
+            builder.unwrap(FrameworkHooks.class).checkBeforeMigrations(upgradeCheck);
         }
         builder.unwrap(FrameworkHooks.class)
                 .host(new Hosting(

@@ -9,6 +9,7 @@ import dev.warren.system.launcher.Handover;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.Instance;
 import dev.warren.system.launcher.LaunchSettings;
+import dev.warren.system.launcher.LocalUpgrade;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.PreviousStart;
@@ -126,6 +127,7 @@ public final class Restart implements Callable<Integer> {
             List<Service> guests = Guests.of(before.guests(), folders);
             List<Instance> instances = selected(before.with(guests));
             var environment = Approvers.environment(System.getenv(), previous, guests, List.of());
+            new LocalUpgrade(home, previous).requireSettings(before, environment);
             var launch = new Launch(home, before, before.with(guests), environment, steps);
             // The script has taken the option out of JAVA_TOOL_OPTIONS.
             String agent = System.getProperty("warren.debugger", "");

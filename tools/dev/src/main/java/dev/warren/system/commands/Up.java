@@ -10,6 +10,7 @@ import dev.warren.system.launcher.ChosenPorts;
 import dev.warren.system.launcher.DefaultProvider;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.LaunchSettings;
+import dev.warren.system.launcher.LocalUpgrade;
 import dev.warren.system.launcher.OneAtATime;
 import dev.warren.system.launcher.Parts;
 import dev.warren.system.launcher.PreviousStart;
@@ -161,6 +162,9 @@ public final class Up implements Callable<Integer> {
             boolean keepsSettings = runs && LaunchSettings.read(home).isPresent();
             if (next.secured() && !keepsSettings && !stripe && !parts.stripe().isWanted()) {
                 DefaultProvider.requireChoiceAfterStripe(previous, environment);
+            }
+            if (!fresh) {
+                new LocalUpgrade(home, previous).requireSettings(before, environment);
             }
             // Nothing is deleted before this point, so a refused command loses no data.
             prepareData(next, runs);

@@ -48,6 +48,7 @@ final class UpHelp {
             With --secure, payments are simulated unless you set PAYMENTS_PROVIDER, a
             PAYMENTS_STRIPE_ variable or MICRONAUT_CONFIG_FILES, or name a provider in
             payment-service's application.yml. To end ORDERS_APPROVALS, set it to nothing.
+            Only an operator's token places orders, unless ORDERS_BACKEND_ONLY is false.
 
             The shop's services run from copies of their jars, so you can build while
             they run. An added service with a run command runs from its own folder. A

@@ -4,8 +4,10 @@ import dev.warren.local.DatabaseRole;
 import dev.warren.local.EarlyStart;
 import dev.warren.local.LocalPostgres;
 import dev.warren.local.internal.system.Ports;
+import dev.warren.messaging.database.Sql;
 import dev.warren.system.launcher.State.Database;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** One database for each service: named by WARREN_JDBC_URL_…, otherwise in a PostgreSQL of our own. */
 public final class DatabasePart {
     private static final int PORT = EarlyStart.DATABASE_PORT;
+    private static final int LOGIN_SECONDS = 10;
 
     private final Home home;
     private final LocalPostgres postgres;
@@ -98,6 +101,27 @@ public final class DatabasePart {
     /** The database of a service, as that service; each connection is a new one. */
     DataSource of(Service service) {
         return access(service).asApplication();
+    }
+
+    /**
+     * Reads the database of a service. A local server that is stopped runs only for this call.
+     *
+     * @param before the server that running services know
+     */
+    <T> T read(Service service, @Nullable Database before, Sql.Work<T> work) throws SQLException {
+        boolean isStopped = !environment.containsKey(service.databaseVariable()) && !postgres.isRunning();
+        if (isStopped) {
+            postgres.start(port(before));
+        }
+        try {
+            DataSource database = of(service);
+            database.setLoginTimeout(LOGIN_SECONDS);
+            return Sql.transact(database, work);
+        } finally {
+            if (isStopped) {
+                postgres.stop();
+            }
+        }
     }
 
     /** Like {@link #of}, as the role that creates the tables. */

@@ -42,7 +42,7 @@ public record PreviousStart(
     public static final PreviousStart NONE =
             new PreviousStart(0, false, false, ChosenPorts.DEFAULT, Map.of(), Map.of(), List.of(), null, List.of());
 
-    private static final int FORMAT = 14;
+    private static final int FORMAT = 17;
 
     /**
      * Records a start that has finished.

@@ -2,6 +2,7 @@ package dev.warren.system.production;
 
 import dev.warren.local.RabbitAdmin;
 import dev.warren.local.errors.LocalException;
+import dev.warren.orders.upgrade.UpgradeCheck;
 import dev.warren.system.backup.Cluster;
 import dev.warren.system.backup.ContinuousBackup;
 import dev.warren.system.backup.Destination;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -158,12 +160,20 @@ public final class Backups {
 
     /** Writes the restored folder {@code production} to standard output, so that the operator owns its files. */
     private static void handOver(Path unpacked, Instant moment) throws IOException, InterruptedException {
-        // The destination may have moved, or its login changed, since the restored moment.
         if (Files.exists(PRODUCTION.resolve("settings.conf"))) {
-            SettingsFile.override(BackupSettings.PREFIX, unpacked.resolve("production/settings.conf"), settings());
+            keepNewerSettings(unpacked.resolve("production/settings.conf"), settings());
         }
         print("The data of %s is in place.".formatted(moment));
         tar("-czf", unpacked);
+    }
+
+    /** The destination may have moved since the restored moment, and an older backup lacks what an upgrade asks for. */
+    static void keepNewerSettings(Path restored, SettingsFile given) throws IOException {
+        for (String name : List.of(UpgradeCheck.BACKEND_ONLY, UpgradeCheck.CHARGES_HAVE_RATES)) {
+            SettingsFile.override(name, restored, given);
+            SettingsFile.override("order-service." + name, restored, given);
+        }
+        SettingsFile.override(BackupSettings.PREFIX, restored, given);
     }
 
     private static void tar(String operation, Path parent) throws IOException, InterruptedException {

@@ -60,6 +60,7 @@ final class LiveSetup {
         var environment = new HashMap<>(StripeStandIn.environment(stripe));
         environment.put("MICRONAUT_SECURITY_ENABLED", "true");
         environment.put("EDGE_SECURITY_SECRET_FILE", secret.toString());
+        environment.put("ORDERS_BACKEND_ONLY", "false");
         // The limit is still checked. A few users place the orders of many customers, and would exceed the default.
         environment.put("EDGE_RATE_LIMIT_PER_SECOND", "100000");
         environment.put("EDGE_RATE_LIMIT_BURST", "100000");

@@ -1,7 +1,9 @@
 package dev.warren.system.bench;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.orders.upgrade.UpgradeCheck;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.LocalTokens;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.launcher.Service;
@@ -21,11 +23,11 @@ final class RunningSubject {
     static Subject of(Home home, Optional<Setting> setting) {
         Running system = Running.in(home);
         Optional<LiveShop> shop = setting.equals(Optional.of(Setting.ENGINE)) ? Optional.empty() : shop(home, system);
-        if (shop.isEmpty() && setting.equals(Optional.of(Setting.LIVE))) {
+        if (shop.isEmpty() ? setting.equals(Optional.of(Setting.LIVE)) : !customersMayOrder(home)) {
             throw new LocalException(
                     "BAD_OPTION",
                     "--setting live with --running needs a system that was started with ORDERS_APPROVALS=stock"
-                            + " ./warren up --secure --stripe --with examples/stock");
+                            + " ORDERS_BACKEND_ONLY=false ./warren up --secure --stripe --with examples/stock");
         }
         return new Subject(
                 system.orders(),
@@ -35,6 +37,11 @@ final class RunningSubject {
                 system.live(),
                 system.pids(),
                 Subject.USUAL_FIGURES_AGE);
+    }
+
+    private static boolean customersMayOrder(Home home) {
+        LaunchSettings settings = LaunchSettings.read(home).orElse(LaunchSettings.NONE);
+        return "false".equalsIgnoreCase(settings.values().get(UpgradeCheck.BACKEND_ONLY));
     }
 
     private static Optional<LiveShop> shop(Home home, Running system) {

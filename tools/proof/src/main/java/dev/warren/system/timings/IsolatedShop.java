@@ -38,6 +38,7 @@ final class IsolatedShop implements AutoCloseable {
      * the first orders, so a client that catches up reads the journal both before and after the data has grown.
      */
     private static final Map<String, String> SETTINGS = Map.of(
+            "ORDERS_BACKEND_ONLY", "false",
             "EDGE_RATE_LIMIT_PER_SECOND", "100000",
             "EDGE_RATE_LIMIT_BURST", "100000",
             "EDGE_FEED_READERS_EACH", "2000",

@@ -82,6 +82,10 @@ class ReleasedDataIT {
     void everything_stored_is_there_and_open_orders_are_confirmed(Path format) throws Exception {
         unpack(format);
 
+        // The rest of the test has no tokens and no fake Stripe server, so it fails if one of the options has stayed.
+        assertThat(project.attempt("up", "--secure", "--stripe"))
+                .contains("UPGRADE_REFUSED", "ORDERS_BACKEND_ONLY=false")
+                .doesNotContain("ORDERS_CHARGES_HAVE_RATES", "broker");
         project.warren(KEEP_KEYS, "up");
         orders = new Edge(URI.create("http://127.0.0.1:8080"));
         JsonNode management = JSON.readTree(project.warren("status", "--json")).at("/broker/management");

@@ -24,7 +24,7 @@ final class ErrorCodes {
                     // The field of a JSON body, or its default
                     "\"code\"(?:,\\s*|:|\\)\\.asText\\()\"CODE\"",
                     // A constant, unless it is an environment variable, a role or a metric's tag
-                    "String \\w+ = \"(?!WARREN_|JOBS_|EDGE_|ORDERS_APPROVALS|UNMATCHED)CODE\";")
+                    "String \\w+ = \"(?!WARREN_|JOBS_|EDGE_|ORDERS_|UNMATCHED)CODE\";")
             .map(it -> Pattern.compile(it.replace("CODE", "([A-Z]{2}[A-Z_0-9]+)")))
             .toList();
 

@@ -84,9 +84,19 @@ class BackupSettingsTest {
                 folder.resolve("restored"), "# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_TO=none\nSHOP_BACKUP_DAYS=90");
         Path given = Files.writeString(folder.resolve("given"), "SHOP_DOMAIN=other\nSHOP_BACKUP_TO=s3://new/a");
 
-        SettingsFile.override(BackupSettings.PREFIX, restored, SettingsFile.read(given));
+        Backups.keepNewerSettings(restored, SettingsFile.read(given));
 
         assertThat(restored).hasContent("# Ours\nSHOP_DOMAIN=a.b\nSHOP_BACKUP_DAYS=90\nSHOP_BACKUP_TO=s3://new/a");
+    }
+
+    @Test
+    void a_restore_keeps_the_settings_that_the_upgrade_has_asked_for() throws IOException {
+        String asked = "ORDERS_BACKEND_ONLY=false\norder-service.ORDERS_CHARGES_HAVE_RATES=true";
+        Path restored = Files.writeString(folder.resolve("restored"), "SHOP_DOMAIN=a.b");
+
+        Backups.keepNewerSettings(restored, SettingsFile.read(Files.writeString(folder.resolve("given"), asked)));
+
+        assertThat(restored).hasContent("SHOP_DOMAIN=a.b\n" + asked);
     }
 
     @Test

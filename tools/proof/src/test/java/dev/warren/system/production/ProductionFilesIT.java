@@ -49,7 +49,7 @@ class ProductionFilesIT {
         assertThat(unattended).isLessThanOrEqualTo(4L << 30);
         assertThat(containers.propertyStream().filter(it -> !it.getValue().has("restart")))
                 .map(Map.Entry::getKey)
-                .containsExactlyInAnyOrder("backup-job", "configure", "databases", "setup", "tools");
+                .containsExactlyInAnyOrder("backup-job", "configure", "databases", "setup", "tools", "upgrade-check");
     }
 
     @Test

@@ -27,6 +27,7 @@ class ShopScriptTest {
               "volume inspect"*) test -e "$(dirname "$0")/volumes" ;;
               *"backup-job restore"*) cat "$(dirname "$0")/saved.tar.gz" ;;
               *"backup-job adopt"*) cat ;;
+              *upgrade-check) cat >"$(dirname "$0")/checked" ;;
               *) echo data ;;
             esac
             """;
@@ -60,6 +61,36 @@ class ShopScriptTest {
 
         assertThat(generated).hasContent("in effect");
         assertThat(calls()).doesNotContain(START);
+    }
+
+    @Test
+    void a_refused_upgrade_replaces_no_container() throws IOException {
+        Path generated = Files.writeString(checkout.resolve("production/generated/compose.yaml"), "in effect");
+        Files.createFile(folder.resolve("volumes"));
+
+        assertThat(shop("upgrade-check", "up").succeeded()).isFalse();
+
+        assertThat(generated).hasContent("in effect");
+        assertThat(calls().lines().filter(it -> it.startsWith("compose up")))
+                .containsExactly("compose up -d --no-recreate postgres");
+        assertThat(calls()).doesNotContain("setup", "SERVICE=");
+        assertThat(shop("nothing", "up").tail()).endsWith("The shop is running.");
+        assertThat(folder.resolve("checked")).hasSameTextualContentAs(checkout.resolve("production/settings.conf"));
+    }
+
+    @Test
+    void a_restore_that_needs_an_upgrade_step_leaves_the_server_as_it_was() throws IOException {
+        Path settings = Files.writeString(checkout.resolve("production/settings.conf"), "SHOP_DOMAIN=backed.up");
+        String backup = backup();
+        Files.writeString(settings, "SHOP_DOMAIN=present");
+
+        assertThat(shop("upgrade-check", "restore", backup, "--live").succeeded())
+                .isFalse();
+
+        assertThat(calls()).containsSubsequence("upgrade-check", "volume rm -f warren-production_database\n");
+        assertThat(settings).hasContent("SHOP_DOMAIN=present");
+        assertThat(shop("nothing", "restore", backup).tail()).contains("The drill is complete");
+        assertThat(folder.resolve("checked")).hasContent("SHOP_DOMAIN=backed.up");
     }
 
     @Test
