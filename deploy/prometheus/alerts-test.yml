@@ -413,11 +413,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: 'warning' }
             exp_annotations:
-              summary: "2 payments cannot be completed automatically"
+              summary: "2 payments need an operator"
               description: >-
-                Their status is UNRESOLVED or REFUND_FAILED, and their orders remain unsettled. Look up each payment at
-                the provider before you retry it.
-              runbook: 'docs/operations/runbooks.md#an-order-is-stuck'
+                They owe money that is not on its way, are disputed, or have an unknown outcome. Run the command orders
+                waiting to list them.
+              runbook: 'docs/operations/runbooks.md#a-payment-needs-an-operator'
   - name: WarrenDependencyDown
     interval: 30s
     input_series:

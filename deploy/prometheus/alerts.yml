@@ -197,11 +197,11 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} payments cannot be completed automatically"
+          summary: "{{ $value }} payments need an operator"
           description: >-
-            Their status is UNRESOLVED or REFUND_FAILED, and their orders remain unsettled. Look up each payment at the
-            provider before you retry it.
-          runbook: docs/operations/runbooks.md#an-order-is-stuck
+            They owe money that is not on its way, are disputed, or have an unknown outcome. Run the command orders
+            waiting to list them.
+          runbook: docs/operations/runbooks.md#a-payment-needs-an-operator
 
       - alert: WarrenDependencyDown
         expr: min by (dependency) (warren_dependency_available) == 0

@@ -33,8 +33,8 @@ public enum Invariant {
     I20("a free order has no credit check and no payment"),
     I21("shipped and cancelled units never exceed the ordered ones, nor returned units the shipped ones; the last"
             + " unit fulfills the order; events report these counts to a stock service"),
-    I22("a return is worth what its units were paid; its refunds never exceed that, and equal it while the"
-            + " payment has money left and waits for nothing"),
+    I22("a return is worth what its units were paid, and asks for at most that; its refunds never exceed what it asks"
+            + " for, and equal it while the payment has money left and is not left to an operator"),
     QUIET("the system becomes idle");
 
     private final String text;

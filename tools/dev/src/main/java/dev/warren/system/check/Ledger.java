@@ -89,8 +89,9 @@ public record Ledger(
      * @param returned what it says has gone back, in minor units; null unless there is more to it than one whole refund
      * @param kept what rightly stays at the provider after a cancellation, in minor units: the customer was repaid
      *     another way, or the shop cancelled the refund; null for nothing
-     * @param refunds the amounts that it has asked the provider to refund, in minor units by key; may be null unless
-     *     there is more to it than one whole refund
+     * @param refunds the amounts that it has asked the provider to refund, without those that were withdrawn or
+     *     cancelled, in minor units by key; may be null unless there is more to it than one whole refund
+     * @param isLeftToOperator whether it is listed for an operator, or one has decided on money that it owed
      */
     public record Payment(
             @Nullable UUID id,
@@ -102,7 +103,8 @@ public record Ledger(
             @Nullable String refundReference,
             @Nullable Long returned,
             @Nullable Long kept,
-            @Nullable Map<String, Long> refunds) {}
+            @Nullable Map<String, Long> refunds,
+            boolean isLeftToOperator) {}
 
     /**
      * One line of the provider's books.

@@ -4,7 +4,6 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Violation.Findings;
 import java.math.BigInteger;
-import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ final class ReturnRefunds {
         }
     }
 
-    /** What Stripe cannot represent is carried over to the next return. */
+    /** An operator can choose a smaller refund, and what Stripe cannot represent is carried over to the next return. */
     private static void compareWithTotal(Order order, List<Contents> returns, Findings found) {
         long worth = returns.stream()
                 .flatMap(it -> it.units().stream())
@@ -49,16 +48,10 @@ final class ReturnRefunds {
         if (worth > order.total().minor()) {
             found.add("amount of the returned units of order", order.id(), "at most " + order.total(), worth);
         }
-        if (refunds > worth || refunds <= worth - stepAtStripe(order.total().currency())) {
-            found.add("refunds in the returns of order", order.id(), "the %s of their units".formatted(worth), refunds);
+        if (refunds > worth) {
+            found.add(
+                    "refunds in the returns of order", order.id(), "at most the %s of their units".formatted(worth), refunds);
         }
-    }
-
-    private static int stepAtStripe(String currency) {
-        if (currency.equals("MGA")) {
-            return 100;
-        }
-        return Currency.getInstance(currency).getDefaultFractionDigits() > 2 ? 10 : 1;
     }
 
     /** A line's share of added tax is only bounded here. The total is exact once everything is returned. */
@@ -102,7 +95,7 @@ final class ReturnRefunds {
                 .toList();
     }
 
-    /** A chargeback counts as paid for the returns. */
+    /** An earlier release counted a chargeback as paid for the returns, and did not mark the payment for an operator. */
     private static long chargedBack(Order order, Facts facts) {
         return facts.paymentOf(order.id()).stream()
                 .filter(it -> it.kind().equals("payment.dispute-closed") && "LOST".equals(it.reason()))
@@ -128,8 +121,9 @@ final class ReturnRefunds {
                 sums.merge(Integer.valueOf(ofReturn.group(1)), amount, Long::sum);
             }
         });
-        boolean isPayable =
-                order.status().equals("CONFIRMED") && payment.status().equals("CAPTURED");
+        boolean isPayable = order.status().equals("CONFIRMED")
+                && payment.status().equals("CAPTURED")
+                && !payment.isLeftToOperator();
         sent.forEach((number, amount) -> {
             long claim = claimed.getOrDefault(number, 0L);
             if (amount > claim || (isPayable && amount + adopted.getOrDefault(number, 0L) + chargedBack < claim)) {

@@ -86,19 +86,32 @@ public final class OrdersCommand extends CommandGroup {
                             text(it, "orderId"),
                             text(it, "status"),
                             time(it, "updatedAt"),
-                            text(it, "status").equals("DISPUTED")
-                                    ? "respond to the dispute at the payment provider by "
-                                            + time(
-                                                    it.get("disputes")
-                                                            .get(it.get("disputes")
-                                                                            .size()
-                                                                    - 1),
-                                                    "until")
-                                    : ("if the provider still knows the idempotency key or never performed the call, repeat it with POST"
-                                                    + " /payments/%s/retry")
-                                            .formatted(text(it, "id")));
+                            remedy(it));
+            for (JsonNode owed : it.path("owed")) {
+                out().printf(
+                                "  It owes %s %s for %s: %s%n",
+                                text(owed.get("amount"), "currency"),
+                                text(owed.get("amount"), "amount"),
+                                text(owed, "id"),
+                                text(owed, "cause"));
+            }
         }
         return 0;
+    }
+
+    private String remedy(JsonNode payment) {
+        JsonNode disputes = payment.get("disputes");
+        return switch (text(payment, "status")) {
+            case "DISPUTED" ->
+                "respond to the dispute at the payment provider by " + time(disputes.get(disputes.size() - 1), "until");
+            case "UNRESOLVED" ->
+                ("if the provider still knows the idempotency key or never performed the call, repeat it with POST"
+                                + " /payments/%s/retry")
+                        .formatted(text(payment, "id"));
+            default ->
+                "settle what /payments/%s owes; see docs/operations/runbooks.md#a-payment-needs-an-operator"
+                        .formatted(text(payment, "id"));
+        };
     }
 
     @Command(

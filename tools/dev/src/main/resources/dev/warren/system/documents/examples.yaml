@@ -143,6 +143,11 @@ PaymentSummary: &payment
   actionType: null
   clientSecret: null
   capturedAt: "2026-01-31T12:00:00.163Z"
+  version: 2
+  remaining: *total
+  unassigned: {amount: "0.00", currency: EUR}
+  owed: []
+  mode: TEST
 
 CustomerData:
   user: *ada
@@ -155,7 +160,15 @@ PaymentController.OtherMethod:
 
 PaymentController.NewRefund:
   amount: {amount: "12.50", currency: EUR}
-  expectedRemaining: *total
+  expectedVersion: 2
+
+PaymentController.PaymentVersion:
+  expectedVersion: 5
+
+PaymentController.NewDecision:
+  owed: return-1
+  refund: {amount: "2.50", currency: EUR}
+  expectedVersion: 5
 
 Price: &price
   sku: TEA-DARJEELING-250G

@@ -11,6 +11,7 @@ import dev.warren.internal.events.Message;
 import dev.warren.notifications.domain.Contact;
 import dev.warren.notifications.domain.Notification;
 import dev.warren.orders.saga.Order;
+import dev.warren.payments.domain.Owed;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.Refund;
@@ -153,12 +154,14 @@ final class Witness {
                 payment instanceof Payment.Captured it ? returned(it) : null,
                 // The staff pay again what they cancel of a cancellation's refund, so nothing may be kept.
                 null,
-                payment instanceof Payment.Captured it ? refunds(it) : null);
+                payment instanceof Payment.Captured it ? refunds(it) : null,
+                Owed.needsOperator(payment));
     }
 
     private static Map<String, Long> refunds(Payment.Captured payment) {
         return payment.returns().refunds().stream()
                 .filter(it -> it.status() != Refund.RefundStatus.WITHDRAWN)
+                .filter(it -> it.status() != Refund.RefundStatus.CANCELLED)
                 .collect(Collectors.toMap(Refund::key, it -> it.amount().getAmountMinorLong()));
     }
 

@@ -89,6 +89,9 @@ final class Inputs {
             case "newDeclined" -> data.place(data.largeCustomer, 1, "pm_card_chargeDeclined");
             case "newUnpaid" -> payment("{newDeclined}", "AWAITING_CUSTOMER");
             case "newFailedRefund" -> failedRefund();
+            case "owed" -> text("/payments/{newFailedRefund}", "/owed/0/id");
+            case "owedAmount" -> client.get(fill("/payments/{newFailedRefund}")).at("/owed/0/amount");
+            case "owedVersion" -> text("/payments/{newFailedRefund}", "/version");
             case "newFailure" -> failedEmail();
             case "newWaiting" -> waitingOrder();
             case "newCause" -> after("{newWaiting}", "CUSTOMER");

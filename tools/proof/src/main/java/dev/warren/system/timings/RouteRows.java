@@ -66,6 +66,8 @@ final class RouteRows {
             write(202, "POST /payments/{newPayment}/refunds", "{}"),
             write(202, "POST /payments/{newFailedRefund}/repaid", ""),
             write(202, "POST /payments/{newFailedRefund}/retry", ""),
+            write(202, "POST /payments/{newFailedRefund}/decisions", """
+                    {"owed": "{owed}", "refund": {owedAmount}, "expectedVersion": {owedVersion}}"""),
             read("GET /notifications?orderId={order}"),
             read("GET /notifications?limit={limit}" + AS_CUSTOMER).withLarge(PAGE),
             read("GET /notifications/{email}/text").withLarge(ITEMS),

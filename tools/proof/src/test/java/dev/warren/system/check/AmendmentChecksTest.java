@@ -198,11 +198,17 @@ class AmendmentChecksTest {
     }
 
     @Test
-    void the_refund_of_a_return_is_what_its_units_are_worth() {
+    void the_refund_of_a_return_is_at_most_what_its_units_are_worth() {
         Event returned = mugs.publishReturn(new Contents.Units(1, 1, false, 500), 3, 0);
         change(run.events, returned::equals, it -> with(it, "contents", with(it.contents(), "refund", 499L)));
         mugs.refund("return-1-1", 499);
+        assertThat(violations()).isEmpty();
 
+        change(
+                run.events,
+                it -> it.kind().equals(returned.kind()),
+                it -> with(it, "contents", with(it.contents(), "refund", 501L)));
+        mugs.refund("return-1-2", 2);
         assertThat(violations()).containsExactly(I22);
     }
 
@@ -234,6 +240,14 @@ class AmendmentChecksTest {
 
         run.publish("payment.dispute-closed.v1", mugs.order, new Amount(500, "EUR"), "LOST");
         assertThat(violations()).doesNotContain(I22);
+    }
+
+    @Test
+    void a_return_needs_no_refund_while_it_is_left_to_an_operator() {
+        mugs.publishReturn(new Contents.Units(1, 1, false, 500), 3, 0);
+        mugs.payment(it -> with(it, "isLeftToOperator", true));
+
+        assertThat(violations()).isEmpty();
     }
 
     @Test

@@ -210,7 +210,7 @@ public enum Break {
     AN_EMAIL_CLAIMS_A_REFUND(it -> it.notify(confirmed(it), "REFUND_SUCCEEDED#32"), I19),
     A_FREE_ORDER_HAS_A_PAYMENT(
             it -> it.payments.add(new Ledger.Payment(
-                    null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null, null)),
+                    null, it.addFreeOrder().id(), null, "TOMBSTONE", null, null, null, null, null, null, false)),
             I20),
     A_SHIPMENT_HAS_NO_EMAIL(
             it -> {

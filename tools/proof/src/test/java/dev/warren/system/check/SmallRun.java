@@ -70,7 +70,8 @@ public final class SmallRun {
         say("order.confirmed.v1", order, 3, order, captured, euros(20), null);
         row(order, euros(20), "CONFIRMED", null, null, 3);
         run.reservations.add(new Reservation(order, ADA, "PAID", euros(20)));
-        run.payments.add(new Payment(payment, order, euros(20), "CAPTURED", null, "cap-1", null, null, null, null));
+        run.payments.add(
+                new Payment(payment, order, euros(20), "CAPTURED", null, "cap-1", null, null, null, null, false));
         run.ledger.add(new Entry("capture-" + order, "CAPTURE", order, "cap-1", euros(20), null, at));
         told(order, "ORDER_CONFIRMED");
     }
@@ -92,7 +93,8 @@ public final class SmallRun {
                 new Call(run.calls.size() + 1, "staff", now, cancel, new Call.Ok(now, order, "CANCELLED", false)));
         row(order, euros(30), "CANCELLED", "BY_STAFF", "NOTHING", 3);
         run.reservations.add(new Reservation(order, ADA, "RELEASED", euros(30)));
-        run.payments.add(new Payment(payment, order, euros(30), "REFUNDED", null, "cap-2", "ref-2", null, null, null));
+        run.payments.add(
+                new Payment(payment, order, euros(30), "REFUNDED", null, "cap-2", "ref-2", null, null, null, false));
         run.ledger.add(new Entry("capture-" + order, "CAPTURE", order, "cap-2", euros(30), null, at));
         run.ledger.add(new Entry("refund-" + order, "REFUND", order, "ref-2", euros(-30), "cap-2", now));
         told(order, "ORDER_CANCELLED");
@@ -106,7 +108,8 @@ public final class SmallRun {
         say("user.credit-released.v1", order, 2, order, cancelled, euros(0), null);
         row(order, euros(500), "CANCELLED", "INSUFFICIENT_CREDIT", "NOTHING", 2);
         run.reservations.add(new Reservation(order, ADA, "RELEASED", euros(0)));
-        run.payments.add(new Payment(null, order, null, "TOMBSTONE", null, null, null, null, null, null));
+        run.payments.add(
+                new Payment(null, order, null, "TOMBSTONE", null, null, null, null, null, null, false));
         told(order, "ORDER_CANCELLED");
     }
 

@@ -116,7 +116,10 @@ final class LiveArchive implements Archive {
                         (details::json ->> 'returnedMinor')::bigint, (details::json ->> 'keptMinor')::bigint,
                         (select json_object_agg(it ->> 'key', replace(it -> 'amount' ->> 'amount', '.', '')::bigint)
                             from json_array_elements(details::json -> 'returns' -> 'refunds') as it
-                            where it ->> 'status' <> 'WITHDRAWN')
+                            where it ->> 'status' not in ('WITHDRAWN', 'CANCELLED')),
+                        -- As JSON, because a database of an earlier release lacks these columns.
+                        details is not null and (to_jsonb(payments) ->> 'refund_decisions' is not null or coalesce(
+                            (to_jsonb(payments) ->> 'needs_operator')::boolean, details like '%"CANCELLED"%'))
                     from payments""", "order_id"),
             Entry.class,
             new Table("payment-service", """
