@@ -52,6 +52,7 @@ final class Debts {
         } else {
             addReturns();
             returns.refunds().forEach(this::addDropped);
+            addUnreplaced();
         }
     }
 
@@ -137,7 +138,18 @@ final class Debts {
             // Paying it again would also release what else of its return is undecided.
             boolean comesSecond = number.isPresent()
                     && owed.stream().anyMatch(it -> it.id().equals(RETURN + number.get()));
-            add(refund.key(), refund.amount(), OwedCause.REFUND_CANCELLED, unlessWaiting(comesSecond ? List.of() : DECIDE));
+            List<OwedAction> actions = comesSecond ? List.of() : unlessWaiting(DECIDE);
+            add(refund.key(), refund.amount(), OwedCause.REFUND_CANCELLED, actions);
+        }
+    }
+
+    /** A failed refund is owed again if the money that made up for it comes back to the shop. */
+    private void addUnreplaced() {
+        List<Refund> replaced = Replacements.undecided(payment, returns.refunds());
+        if (!replaced.isEmpty()) {
+            Refund last = replaced.getLast();
+            Money missing = MoneyUtils.min(Replacements.of(payment).missing(), last.amount());
+            add(last.key(), missing, OwedCause.REFUND_FAILED, unlessWaiting(DECIDE));
         }
     }
 

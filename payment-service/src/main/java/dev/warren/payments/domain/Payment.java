@@ -132,7 +132,7 @@ public sealed interface Payment {
     /**
      * The money was taken; some or all of it may have gone back since.
      *
-     * @param requests by the key of their refund, or the name that {@link Repeats} gives them. Earlier releases recorded none
+     * @param requests by the name that {@link Repeats} gives them. Early releases recorded none
      * @param authors the operators who requested refunds, by the key of the refund, and those who recorded repayments
      * @param paidWith the method that paid; null if it was the first attempt's
      */

@@ -231,7 +231,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case RefundAsked wish -> staff.giveBack(it, wish, now);
                     case DecisionMade wish -> staff.decide(it, wish, now);
                     case RepaymentRecorded wish 
-                    when StaffRefunds.canBeRepaid(it) -> staff.repaid(it, wish.sender(), now);
+                    when !StaffRefunds.repayable(it).isEmpty() -> staff.repaid(it, wish.sender(), now);
                     case RepaymentRecorded wish -> it.returns().has(RefundStatus.REPAID) ? ignore() : refused(it, wish);
                 };
             case Unresolved it ->

@@ -83,7 +83,7 @@ record StaffRefunds(Refunds refunds) {
                             + " the failed refund. Check that, and send the retry with expectedVersion, or a decision")
                     .formatted(StaffCommand.VERSION_REQUIRED, it.orderId()));
         }
-        Money amount = Money.total(failed.stream().map(Refund::amount).toList());
+        Money amount = Money.total(amounts(failed));
         String key = nextKey(it, Refunds.RETRY);
         return refunds.follow(
                 it, asked(next, key, MoneyUtils.min(amount, it.left()), now).withAuthor(key, sender.author()), now);
@@ -109,17 +109,29 @@ record StaffRefunds(Refunds refunds) {
                 .anyMatch(number -> unassigned.isGreaterThan(claim(it, number).unassigned()));
     }
 
-    static boolean canBeRepaid(Captured it) {
-        return it.returns().has(RefundStatus.FAILED)
-                || Owed.of(it).stream().anyMatch(owed -> owed.actions().contains(OwedAction.REPAID));
+    /** Returns the amounts that an operator can record as paid another way. */
+    static List<Money> repayable(Captured it) {
+        return Owed.of(it).stream()
+                .filter(owed -> owed.actions().contains(OwedAction.REPAID))
+                .map(Owed::amount)
+                .toList();
     }
 
     Decision<Payment, ProviderCall> repaid(Captured it, Sender sender, Instant now) {
+        List<Money> owed = repayable(it);
+        Money amount = Money.total(owed);
+        if (!sender.version().isStated() && (owed.size() > 1 || mayHaveOwedOther(it, amount))) {
+            return Decision.reject(("%s: the payment of order %s owes %s, but has owed other refunds or amounts. Check"
+                            + " that you have paid this much, and send the request with expectedVersion")
+                    .formatted(StaffCommand.VERSION_REQUIRED, it.orderId(), amount));
+        }
         List<Refund> repaid = it.returns().refunds(RefundStatus.FAILED);
         Captured next = it;
-        if (repaid.isEmpty()) {
-            repaid = List.of(new Refund(nextKey(it, "repaid-"), it.left(), RefundStatus.REPAID, null));
-            next = next.withAuthor(repaid.getFirst().key(), sender.author());
+        if (!amount.equals(it.bill().zero().plus(amounts(repaid)))) {
+            // It is for a cancellation, or less is owed than has failed.
+            String key = nextKey(it, repaid.isEmpty() ? "repaid-" : Refunds.RETRY);
+            repaid = List.of(new Refund(key, amount, RefundStatus.REPAID, null));
+            next = Refunds.withoutFailures(it, now).withAuthor(key, sender.author());
         }
         for (Refund refund : repaid) {
             next = next.with(Returns.of(refund.with(RefundStatus.REPAID)), now)
@@ -128,13 +140,25 @@ record StaffRefunds(Refunds refunds) {
         return refunds.follow(it, next, now);
     }
 
+    /** Returns whether a sender with an older reading may have paid another amount, or repeats a repayment. */
+    private static boolean mayHaveOwedOther(Captured it, Money amount) {
+        return it.returns().has(RefundStatus.REPAID)
+                || Stream.of(RefundStatus.FAILED, RefundStatus.REPLACED)
+                        .flatMap(status -> it.returns().refunds(status).stream())
+                        .anyMatch(refund -> !refund.amount().equals(amount));
+    }
+
+    private static List<Money> amounts(List<Refund> refunds) {
+        return refunds.stream().map(Refund::amount).toList();
+    }
+
     Decision<Payment, ProviderCall> decide(Captured it, DecisionMade decision, Instant now) {
         Optional<Owed> owed = Owed.of(it).stream()
                 .filter(item -> item.id().equals(decision.owed()) && item.actions().contains(OwedAction.DECIDE))
                 .findFirst();
         if (owed.isEmpty()) {
-            return Decision.reject(("the payment of order %s has no %s to decide on. Read its `owed`, and choose an item"
-                            + " that has the action DECIDE")
+            return Decision.reject(("the payment of order %s has no %s to decide on. Read its `owed`, and choose an"
+                            + " item that has the action DECIDE")
                     .formatted(it.orderId(), decision.owed()));
         }
         Money refund = decision.refund();
@@ -155,7 +179,7 @@ record StaffRefunds(Refunds refunds) {
     }
 
     private static Captured replacing(Captured it, Refund earlier, Money amount, @Nullable String author, Instant now) {
-        boolean hasFailed = earlier.status() == RefundStatus.FAILED;
+        boolean hasFailed = earlier.status() == RefundStatus.FAILED || earlier.status() == RefundStatus.REPLACED;
         Captured next = hasFailed ? marking(it, Stream.of(earlier), RefundStatus.REPLACED, now) : it;
         if (amount.isZero()) {
             return next;

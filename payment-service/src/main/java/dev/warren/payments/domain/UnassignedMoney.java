@@ -3,7 +3,6 @@ package dev.warren.payments.domain;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
-import java.util.List;
 import org.joda.money.Money;
 import org.joda.money.MoneyUtils;
 
@@ -15,13 +14,10 @@ final class UnassignedMoney {
     /** A refund that failed or was withdrawn counts while it is owed, because it will go back or has by hand. */
     static Money of(Captured payment) {
         Bill bill = payment.bill();
-        List<Refund> refunds = payment.returns().refunds();
         Money sum = payment.returns().chargedBack(bill.amount());
         Money replaced = bill.zero();
-        Money replacements = bill.zero();
         Money withdrawn = bill.zero();
-        for (int i = 0; i < refunds.size(); i++) {
-            Refund refund = refunds.get(i);
+        for (Refund refund : payment.returns().refunds()) {
             if (payment.claims().returnOf(refund).isPresent()) {
                 replaced = refund.status() == RefundStatus.REPLACED ? replaced.plus(refund.amount()) : replaced;
             } else if (Debts.isWithdrawn(payment, refund) && !bill.isRetry(refund)) {
@@ -29,12 +25,10 @@ final class UnassignedMoney {
             } else if ((refund.counts() || refund.status() == RefundStatus.FAILED)
                     && !(payment.isCancelled() && bill.isOfCancellation(refund))) {
                 sum = sum.plus(refund.amount());
-                if (bill.isReplacement(refund, refunds.subList(0, i))) {
-                    replacements = replacements.plus(refund.amount());
-                }
             }
         }
         // What replaces the failed refund of a return belongs to that return.
-        return sum.minus(MoneyUtils.min(replaced, replacements)).plus(MoneyUtils.min(withdrawn, payment.remaining()));
+        Money assigned = MoneyUtils.min(replaced, Replacements.of(payment).paid());
+        return sum.minus(assigned).plus(MoneyUtils.min(withdrawn, payment.remaining()));
     }
 }

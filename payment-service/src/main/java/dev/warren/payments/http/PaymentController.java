@@ -169,7 +169,8 @@ class PaymentController {
     @ApiResponse(
             responseCode = "409",
             description = "The payment owes the customer no failed or cancelled refund, or has another version"
-                    + " (`PAYMENT_CHANGED`).")
+                    + " (`PAYMENT_CHANGED`). The request needs a version if the payment has owed several refunds or"
+                    + " amounts (`VERSION_REQUIRED`).")
     @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(
             HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {

@@ -41,7 +41,7 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
         return new Returns(List.copyOf(byKey.values()), List.copyOf(byReference.values()));
     }
 
-    /** The reason for which a refund is pending changes in either direction. It is polled, so a stale one is corrected. */
+    /** Why a refund is pending changes in either direction. It is polled, so a stale reason is corrected. */
     private static Refund later(Refund known, Refund next) {
         int order = LATER_REFUND.compare(known, next);
         return order < 0 || order == 0 && next.status() == RefundStatus.PENDING ? next : known;

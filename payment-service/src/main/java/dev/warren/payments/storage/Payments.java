@@ -112,7 +112,7 @@ public final class Payments {
         return query(owner, "order_id = any(?) and payment_id is not null", Sql.ids(orderIds));
     }
 
-    /** Returns the ids of the user's orders whose payment, refund or dispute is not finished, or that are owed money. */
+    /** Returns the ids of the user's orders whose payment, refund or dispute is not finished, or is still owed. */
     public List<UUID> openOrders(UUID user, int limit) throws SQLException {
         Predicate<Payment> isOpen = it -> !FINISHED.contains(PaymentStatus.of(it)) || Owed.needsOperator(it);
         return matching(below -> read(MAY_BE_OPEN, user, user, below, limit), isOpen, ABOVE_ALL, limit).stream()

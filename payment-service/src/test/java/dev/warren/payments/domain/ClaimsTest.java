@@ -251,6 +251,62 @@ class ClaimsTest {
     }
 
     @Test
+    void an_older_refund_in_the_dashboard_stays_unassigned_whatever_becomes_of_a_failed_one() {
+        var failed = after(
+                aCapturedPayment(),
+                FIRST,
+                shown("-return-1-1", TEN, RefundStatus.SUCCEEDED),
+                inDashboard("re_1", TEN),
+                shown("-return-1-1", TEN, RefundStatus.FAILED));
+        var retried = after(failed, new RetryAsked(ORDER, seeing(failed)));
+
+        assertThat(List.of(
+                        after(failed, decision(PREFIX + "-return-1-1", ZERO)),
+                        after(failed, decision(PREFIX + "-return-1-1", TEN)),
+                        retried,
+                        after(retried, shown("-retry-3", TEN, RefundStatus.CANCELLED))))
+                .map(it -> it.captured().unassigned())
+                .containsOnly(TEN);
+    }
+
+    @Test
+    void a_failed_refund_is_owed_again_if_the_money_that_made_up_for_it_comes_back() {
+        var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED));
+        var cancelled = new RefundAnswered(ORDER, Returns.of(new Refund("re_1", TEN, RefundStatus.CANCELLED, "re_1")));
+
+        for (Payment payment : List.of(
+                after(failed, inDashboard("re_1", TEN), cancelled),
+                after(failed, dispute(PaymentStep.Outcome.LOST), dispute(PaymentStep.Outcome.WON)))) {
+            assertThat(owed(payment)).containsExactly("-return-1-1 EUR 10.00 REFUND_FAILED [DECIDE]");
+            var paid = after(payment, decision(PREFIX + "-return-1-1", TEN));
+            assertThat(paid.captured().left()).isEqualTo(TOTAL.minus(TEN));
+            assertThat(owed(paid)).isEmpty();
+        }
+    }
+
+    @Test
+    void a_repayment_records_what_is_owed_and_needs_a_version_unless_that_is_one_whole_refund() {
+        var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED));
+        var two = after(failed, shown("-by-amount", TEN, RefundStatus.FAILED));
+        var less = after(failed, inDashboard("re_1", FORTY));
+
+        for (Payment payment : List.of(two, less)) {
+            given(payment).when(new RepaymentRecorded(ORDER)).expectRejectedContaining("VERSION_REQUIRED: ");
+        }
+        assertThat(owed(after(two, new RepaymentRecorded(ORDER, seeing(two))))).isEmpty();
+        assertThat(after(less, new RepaymentRecorded(ORDER, seeing(less)))
+                        .captured()
+                        .returns()
+                        .refunds(RefundStatus.REPAID))
+                .map(Refund::amount)
+                .containsExactly(Money.parse("EUR 2.50"));
+    }
+
+    private static Sender seeing(Payment payment) {
+        return Fixtures.operator(null, ExpectedVersion.of(((Captured) payment).version()));
+    }
+
+    @Test
     void a_failed_refund_that_other_money_may_have_paid_is_retried_only_with_a_version() {
         var bothAtOnce = new RefundAnswered(
                 ORDER,
@@ -266,9 +322,9 @@ class ClaimsTest {
                 inDashboard("re_1", Money.parse("EUR 6")));
 
         for (Payment payment : List.of(after(aCapturedPayment(), FIRST, bothAtOnce), inParts)) {
-            var seen = Fixtures.operator(null, ExpectedVersion.of(((Captured) payment).version()));
             given(payment).when(new RetryAsked(ORDER)).expectRejectedContaining("VERSION_REQUIRED: ");
-            assertThat(asked(after(payment, new RetryAsked(ORDER, seen)))).containsExactly("-retry-3 EUR 10.00");
+            assertThat(asked(after(payment, new RetryAsked(ORDER, seeing(payment)))))
+                    .containsExactly("-retry-3 EUR 10.00");
             assertThat(asked(after(payment, decision(PREFIX + "-return-1-1", Money.parse("EUR 4")))))
                     .containsExactly("-retry-3 EUR 4.00");
             assertThat(Owed.needsOperator(after(payment, decision(PREFIX + "-return-1-1", ZERO))))

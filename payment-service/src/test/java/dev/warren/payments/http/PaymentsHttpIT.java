@@ -196,6 +196,9 @@ class PaymentsHttpIT {
                 POST   /payments/THING/retry  | If-Match: "1"            |                   | 412 PRECONDITION_FAILED    |
                 POST   /payments/THING/retry  |                          | {"expectedVersion":1} | 409 PAYMENT_CHANGED    |
                 POST   /payments/THING/repaid |                          | {"expectedVersion":1} | 409 PAYMENT_CHANGED    |
+                POST   /payments/THING/repaid | Content-Type: application/x-www-form-urlencoded | {"expectedVersion":1} | 409 PAYMENT_CHANGED |
+                POST   /payments/THING/retry  | Content-Type: text/plain | {"expectedVersion":1} | 409 PAYMENT_CHANGED |
+                POST   /payments/THING/retry  | Content-Type: application/x-www-form-urlencoded | | 409 CONFLICT   |
                 POST   /payments/THING/repaid |                          | {"version":1}     | 400 UNKNOWN_FIELD          |
                 PUT    /simulated-provider    |                          | TOO_LARGE         | 413 BODY_TOO_LARGE         |
                 PUT    /simulated-provider    | Content-Type: text/plain | off               | 415 UNSUPPORTED_MEDIA_TYPE | Accept: application/json

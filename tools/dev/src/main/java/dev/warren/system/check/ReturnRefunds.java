@@ -95,7 +95,7 @@ final class ReturnRefunds {
                 .toList();
     }
 
-    /** An earlier release counted a chargeback as paid for the returns, and did not mark the payment for an operator. */
+    /** An earlier release counted a chargeback as paid for the returns, and listed nothing for it. */
     private static long chargedBack(Order order, Facts facts) {
         return facts.paymentOf(order.id()).stream()
                 .filter(it -> it.kind().equals("payment.dispute-closed") && "LOST".equals(it.reason()))
