@@ -8,6 +8,7 @@ import dev.warren.payments.provider.NextAction;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
 import dev.warren.payments.provider.Refund;
+import dev.warren.payments.provider.RefundBasis;
 import dev.warren.payments.provider.Returns;
 import dev.warren.simulation.internal.Chance;
 import dev.warren.simulation.internal.Fault;
@@ -78,6 +79,12 @@ class SimulatedProvider implements PaymentProvider, Acquirer {
     public Refund refund(String key, String captureReference, Money amount) {
         call(key, () -> giveBack(key, captureReference, amount));
         return new Refund(key, amount, Refund.RefundStatus.SUCCEEDED, reference(key));
+    }
+
+    /** It has no dashboard and no disputes, so no basis becomes outdated. */
+    @Override
+    public Refund refund(String key, String captureReference, Money amount, RefundBasis basis) {
+        return refund(key, captureReference, amount);
     }
 
     @Override
