@@ -47,6 +47,13 @@ class ReleasedDataIT {
     private static final Map<String, String> KEEP_KEYS =
             Map.of("ORDERS_IDEMPOTENCY_RETENTION", "3650d", "USERS_IDEMPOTENCY_RETENTION", "3650d");
 
+    /** What an operator must find of the money that format 16 did not send, by the order's reference. */
+    private static final Map<String, List<String>> OWED = Map.of(
+            "failed", List.of("REFUND_FAILED", "EARLIER_REFUND"),
+            "withdrawn", List.of("REFUND_WITHDRAWN"),
+            "offset", List.of("EARLIER_RELEASE"),
+            "inquiry", List.of("DISPUTE"));
+
     private static WarmShop shop;
 
     @RegisterExtension
@@ -170,7 +177,17 @@ class ReleasedDataIT {
     /** Some of these payments have a refund that the release withdrew, held back or settled with a chargeback. */
     private void assertNothingHasMoved(String order, JsonNode released) {
         assertContains(orders.read("/orders/" + order), released.get("order"));
-        assertContains(orders.read("/payments?orderId=" + order).at("/items/0/refunds"), released.get("refunds"));
+        JsonNode payment = orders.read("/payments?orderId=" + order).at("/items/0");
+        assertContains(payment.get("refunds"), released.get("refunds"));
+        String reference = released.at("/order/reference").asText();
+        assertThat(payment.get("owed").findValuesAsText("cause"))
+                .as(reference)
+                .isEqualTo(OWED.getOrDefault(reference, List.of()));
+        if (OWED.containsKey(reference)) {
+            await().untilAsserted(() -> assertThat(
+                            orders.read("/payments?needsSomebody=true").findValuesAsText("orderId"))
+                    .contains(order));
+        }
     }
 
     /** On the day of the recording, the file also has the sales of the orders that were in progress. */
