@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.warren.edge.paging.PageRequest;
 import dev.warren.events.ContractModule;
 import dev.warren.events.UserLookup;
 import dev.warren.local.TestClient;
@@ -14,6 +15,7 @@ import dev.warren.messaging.requests.RequestException.Reason;
 import dev.warren.orders.RunningOrderService;
 import dev.warren.orders.Somebody;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The orders are this service's; who the user is, it asks somebody who answers instead of user-service. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -93,6 +97,20 @@ class UserOrdersIT {
                 .json();
         assertThat(next.at("/orders/0/id").asText()).isEqualTo(first);
         assertThat(next.get("nextCursor").isNull()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, ''", "100, ''", "100, A long name for an article that has an engraving"})
+    void a_list_is_refused_at_once_if_it_is_clearly_too_large_and_never_if_it_fits(int lines, String name) {
+        String user = UUID.randomUUID().toString();
+        String named = name.isEmpty() ? "{\"sku\"" : "{\"name\":\"" + name + "\",\"sku\"";
+        service.post("/orders", Bodies.order(Bodies.items(lines)).replace(Bodies.USER, user).replace("{\"sku\"", named))
+                .json(202);
+        String list = "/orders?userId=" + user;
+        int size = service.get(list).json().at("/items/0").toString().length();
+
+        service.client().get(list, PageRequest.MAX_LIST_SIZE, "" + size).json(200);
+        service.client().get(list, PageRequest.MAX_LIST_SIZE, "" + size * 2 / 3).problem(409, "CONFLICT");
     }
 
     @Test

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 @ExecuteOn(TaskExecutors.BLOCKING)
 class ExportController {
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    /** Well below a gateway's timeout, which would return 504 instead. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
     /** An export is built in memory, and a few of the largest at once would exhaust the heap. */
     private final Semaphore turn = new Semaphore(1, true);
@@ -53,7 +54,7 @@ class ExportController {
     /**
      * Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part.
      *
-     * <p>An instance builds one export at a time. Another request waits for up to 10 seconds, and then gets 503.
+     * <p>An instance builds one export at a time. Another request waits for up to 5 seconds, and then gets 503.
      */
     @Get
     @ApiResponse(responseCode = "200", description = "The customer's data.", useReturnTypeSchema = true)

@@ -3,6 +3,7 @@ package dev.warren.users.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.edge.discovery.Addresses;
 import dev.warren.edge.discovery.LiveInstances;
+import dev.warren.edge.paging.PageRequest;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.messaging.UnavailableException;
@@ -10,6 +11,7 @@ import dev.warren.messaging.registry.Instance;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MutableHttpRequest;
 import io.micronaut.http.client.HttpClient;
 import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientException;
@@ -42,6 +44,8 @@ final class RemoteLists {
     /** The whole list is held in memory. */
     private static final int MOST_MEGABYTES = 8;
 
+    private static final long MOST_CHARACTERS = MOST_MEGABYTES * 1_000_000L;
+
     private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(5);
 
     private final LiveInstances instances;
@@ -67,10 +71,14 @@ final class RemoteLists {
                 .filter(it -> !it.profile().foreign())
                 .sorted(Comparator.comparing(it -> !it.isHealthy()))
                 .toList();
+        String list = path + "?userId=" + user;
         for (Instance instance : candidates) {
             try {
-                return read(instance, path + "?userId=" + user, authorization);
+                return read(instance, list, authorization);
             } catch (HttpClientException e) {
+                if (e instanceof HttpClientResponseException refused && refused.code() == HttpStatus.CONFLICT.getCode()) {
+                    throw tooLong("the pages of GET " + list);
+                }
                 // The exception's message can quote the response.
                 log.warn(
                         "Instance {} of {} did not list {} for a customer's export: {}",
@@ -90,7 +98,11 @@ final class RemoteLists {
         long length = 0;
         String cursor = "";
         while (true) {
-            JsonNode page = get(addresses.of(instance) + list + "&limit=" + PAGE_SIZE + cursor, authorization);
+            var request = HttpRequest.GET(addresses.of(instance) + list + "&limit=" + PAGE_SIZE + cursor);
+            if (cursor.isEmpty()) {
+                request.header(PageRequest.MAX_LIST_SIZE, Long.toString(MOST_CHARACTERS));
+            }
+            JsonNode page = get(request, authorization);
             for (JsonNode item : page.required("items")) {
                 items.add(item.toString());
                 length += items.getLast().length();
@@ -105,17 +117,20 @@ final class RemoteLists {
 
     /** @throws ProblemException 409 if a list of this many characters is too long for an export */
     static void requireWithinLimit(long length, String alternative) {
-        if (length > MOST_MEGABYTES * 1_000_000L) {
-            throw new ProblemException(
-                    HttpStatus.CONFLICT,
-                    Codes.CONFLICT,
-                    "The customer's data exceeds the limit of %s MB for one list. Read %s instead"
-                            .formatted(MOST_MEGABYTES, alternative));
+        if (length > MOST_CHARACTERS) {
+            throw tooLong(alternative);
         }
     }
 
-    private JsonNode get(String uri, @Nullable String authorization) {
-        var request = HttpRequest.GET(uri);
+    private static ProblemException tooLong(String alternative) {
+        return new ProblemException(
+                HttpStatus.CONFLICT,
+                Codes.CONFLICT,
+                "The customer's data exceeds the limit of %s MB for one list. Read %s instead"
+                        .formatted(MOST_MEGABYTES, alternative));
+    }
+
+    private JsonNode get(MutableHttpRequest<?> request, @Nullable String authorization) {
         if (authorization != null) {
             request.header(HttpHeaders.AUTHORIZATION, authorization);
         }

@@ -123,6 +123,16 @@ class CustomerExportIT {
     }
 
     @Test
+    void a_list_that_its_service_finds_too_long_is_refused_before_a_page_is_read() throws IOException {
+        others.start("order-service", false, TWO_PAGES);
+        others.listSize = 8_000_001;
+
+        assertThat(export(operator).problem(409, "CONFLICT").get("detail").asText())
+                .contains("8 MB", "GET /orders?userId=" + ada);
+        assertThat(others.requests).hasSize(1);
+    }
+
+    @Test
     void too_many_addresses_are_refused_with_the_remedy() throws IOException {
         others.start("order-service", false, TWO_PAGES);
         surroundings.run("""
@@ -153,7 +163,7 @@ class CustomerExportIT {
     @Test
     void a_user_who_is_erased_during_the_export_is_gone() throws IOException {
         others.start("order-service", false, query -> {
-            service.client().send("DELETE", "/users/" + ada, "", "Authorization", operator);
+            service.client().send("DELETE", "/users/" + ada + "?force=true", "", "Authorization", operator);
             return TWO_PAGES.apply(query);
         });
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.edge.discovery.InstanceSource;
+import dev.warren.edge.paging.PageRequest;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.messaging.registry.Profile;
 import io.micronaut.context.annotation.Requires;
@@ -28,6 +29,9 @@ final class FakeServices implements InstanceSource {
     /** The target and the header {@code Authorization} of each request. */
     final List<String> requests = new CopyOnWriteArrayList<>();
 
+    /** The size that each service finds when it measures its list. */
+    volatile long listSize;
+
     private final List<Instance> instances = new CopyOnWriteArrayList<>();
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
 
@@ -43,6 +47,11 @@ final class FakeServices implements InstanceSource {
             try (exchange) {
                 requests.add(exchange.getRequestURI() + " "
                         + exchange.getRequestHeaders().getFirst("Authorization"));
+                if (exchange.getRequestHeaders().getFirst(PageRequest.MAX_LIST_SIZE) instanceof String limit
+                        && listSize > Long.parseLong(limit)) {
+                    exchange.sendResponseHeaders(409, -1);
+                    return;
+                }
                 String page = pages.apply(exchange.getRequestURI().getQuery());
                 exchange.getResponseHeaders().add("Content-Type", "application/json");
                 exchange.sendResponseHeaders(page == null ? 400 : 200, 0);
@@ -72,5 +81,6 @@ final class FakeServices implements InstanceSource {
         servers.clear();
         instances.clear();
         requests.clear();
+        listSize = 0;
     }
 }

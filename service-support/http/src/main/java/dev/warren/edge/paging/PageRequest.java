@@ -28,6 +28,12 @@ public record PageRequest(int limit, Optional<UUID> after) {
     /** In the query. */
     public static final Set<String> PARAMETERS = Set.of("limit", "cursor");
 
+    /**
+     * A request header between the shop's services: the most characters that the caller accepts for all pages together.
+     * A service that knows the list to be larger responds with 409, and any other ignores the header.
+     */
+    public static final String MAX_LIST_SIZE = "X-Warren-Max-List-Size";
+
     public static final int DEFAULT_LIMIT = 50;
     public static final int MAX_LIMIT = 200;
 
