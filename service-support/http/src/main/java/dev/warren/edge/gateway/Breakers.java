@@ -51,12 +51,17 @@ final class Breakers {
         return of(service).tryAcquirePermission();
     }
 
+    /** Lets another request be the probe of a half-open breaker. */
+    void release(String service) {
+        of(service).releasePermission();
+    }
+
     void ended(String service, Outcome outcome) {
         switch (outcome) {
             case ANSWERED -> of(service).onResult(0, TimeUnit.NANOSECONDS, true);
             case BROKEN, TIMEOUT -> of(service).onResult(0, TimeUnit.NANOSECONDS, false);
             // No caller waited for the service in vain.
-            case UNAVAILABLE, IMPATIENT, ABORTED -> of(service).releasePermission();
+            case UNAVAILABLE, IMPATIENT, ABORTED -> release(service);
         }
     }
 

@@ -9,6 +9,8 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.body.AvailableByteBody;
+import io.micronaut.http.body.ByteBody.SplitBackpressureMode;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import jakarta.inject.Singleton;
 import java.util.Locale;
@@ -29,7 +31,19 @@ record Gateway(
 
     /** Completes when the response begins. Fails with a {@code ProblemException}, or with the error of the body. */
     CompletionStage<MutableHttpResponse<?>> forward(NettyHttpRequest<?> request, Target target) {
-        return admission.check(request, target).thenCompose(admitted -> forwardAdmitted(request, admitted));
+        return admission
+                .check(request, target)
+                .thenCompose(admitted -> receive(request).thenCompose(received -> forwardAdmitted(request, admitted)));
+    }
+
+    /**
+     * Completes when the whole body is in memory. An instance's time starts only then, so that a slow caller makes it
+     * look neither slow nor dead. The server sees no body of a {@link Tunnel}.
+     */
+    private static CompletionStage<?> receive(NettyHttpRequest<?> request) {
+        return request.byteBody() instanceof AvailableByteBody
+                ? CompletableFuture.completedFuture(null)
+                : request.byteBody().split(SplitBackpressureMode.FASTEST).buffer().thenAccept(it -> it.close());
     }
 
     private CompletionStage<MutableHttpResponse<?>> forwardAdmitted(NettyHttpRequest<?> request, Target target) {
@@ -38,6 +52,10 @@ record Gateway(
         if (!breakers.tryAcquire(service)) {
             started.stop(timer(service, Outcome.UNAVAILABLE));
             return CompletableFuture.failedFuture(GatewayProblems.noInstance(service));
+        }
+        if (Tunnel.of(request).filter(Tunnel::isUpload).isPresent()) {
+            // A stalled upload must not occupy the one probe of a half-open breaker.
+            breakers.release(service);
         }
         var forwarding = new Forwarding(request, target, this);
         return forwarding.start().whenComplete((response, thrown) -> {

@@ -6,6 +6,7 @@ import static io.netty.handler.codec.http.HttpHeaderValues.CLOSE;
 import static io.netty.handler.codec.http.HttpHeaderValues.WEBSOCKET;
 
 import dev.warren.edge.gateway.Targets.Target;
+import dev.warren.edge.wire.RequestDeadline;
 import dev.warren.messaging.registry.Instance;
 import io.micronaut.core.convert.ConversionService;
 import io.micronaut.http.ByteBodyHttpResponse;
@@ -68,6 +69,9 @@ final class Tunnel extends ChannelDuplexHandler {
     private static final List<String> BODY_HEADERS =
             List.of("Content-Length", "Transfer-Encoding", "Content-Encoding", "Expect");
 
+    /** An instance that gives up an upload after such a pause has waited for the caller. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
     private final HttpRequest head;
     private final Target target;
     private final long maxUpload;
@@ -100,6 +104,10 @@ final class Tunnel extends ChannelDuplexHandler {
 
     static boolean isInterim(Object message) {
         return message instanceof HttpResponse it && it.status().codeClass() == HttpStatusClass.INFORMATIONAL;
+    }
+
+    boolean isUpload() {
+        return !isWebSocket(head);
     }
 
     Target target() {
@@ -150,6 +158,7 @@ final class Tunnel extends ChannelDuplexHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         caller = context;
+        RequestDeadline.lift(context.pipeline());
     }
 
     /** Applies backpressure, because the server would always read on. */
@@ -191,7 +200,11 @@ final class Tunnel extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent idle && idle.state() == IdleState.ALL_IDLE) {
-            context.close();
+            if (upstream != null && upstream.waitsForCaller()) {
+                upstream.fail(RequestDeadline.lateBody());
+            } else {
+                context.close();
+            }
         } else {
             context.fireUserEventTriggered(event);
         }
@@ -228,6 +241,10 @@ final class Tunnel extends ChannelDuplexHandler {
         private final Duration timeout;
         private @Nullable Channel channel;
         private boolean isResponding;
+        private long progressAt = System.nanoTime();
+
+        /** Unlike the channel's own flag, this keeps its value when the connection closes. */
+        private boolean isWritable = true;
 
         Upstream(Duration timeout) {
             this.timeout = timeout;
@@ -255,7 +272,15 @@ final class Tunnel extends ChannelDuplexHandler {
             read(caller());
         }
 
+        boolean waitsForCaller() {
+            return !isRequestComplete
+                    && !result.isDone()
+                    && isWritable
+                    && System.nanoTime() - progressAt > PAUSE.toNanos();
+        }
+
         void send(Object message) {
+            progressAt = System.nanoTime();
             if (isSwitched) {
                 channel().writeAndFlush(message);
             } else if (isRequestComplete || !(message instanceof HttpContent part)) {
@@ -343,18 +368,22 @@ final class Tunnel extends ChannelDuplexHandler {
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
+            isWritable = context.channel().isWritable();
+            progressAt = System.nanoTime();
             read(caller());
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
-            fail(new IOException(thrown));
+            fail(waitsForCaller() ? RequestDeadline.lateBody() : new IOException(thrown));
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             if (isResponding) {
                 TunnelConnections.closeAfterFlush(caller().channel());
+            } else if (waitsForCaller()) {
+                result.completeExceptionally(RequestDeadline.lateBody());
             } else {
                 result.completeExceptionally(new IOException("The instance closed the connection before it responded"));
             }

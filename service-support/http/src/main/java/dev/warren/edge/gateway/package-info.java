@@ -12,7 +12,8 @@
  *
  * <p>Downloads, WebSockets over HTTP/1.1 and the uploads of a rule with {@code max-upload} are streamed, and may be
  * idle for five minutes. The timeout of such an upload begins after its last byte. A WebSocket or a streamed upload is
- * retried only if no connection was made. Other uploads are held in memory.
+ * retried only if no connection was made. Other uploads are forwarded once they are completely in memory. An
+ * upload that stalls gets 408, and counts against no instance or circuit breaker.
  *
  * <p>An instance that shuts down leaves the registry first, and serves until no forwarded request has arrived for 1.5
  * seconds, but for at most a quarter of its grace period. A gateway that stalls for longer can return 502 for a POST

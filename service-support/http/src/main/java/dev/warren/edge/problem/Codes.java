@@ -18,6 +18,7 @@ public final class Codes {
     public static final String INVALID_LIMIT = "INVALID_LIMIT";
     public static final String MALFORMED_REQUEST = "MALFORMED_REQUEST";
     public static final String HEADERS_TOO_LARGE = "HEADERS_TOO_LARGE";
+    public static final String REQUEST_TIMEOUT = "REQUEST_TIMEOUT";
     public static final String NOT_FOUND = "NOT_FOUND";
     public static final String METHOD_NOT_ALLOWED = "METHOD_NOT_ALLOWED";
     public static final String NOT_ACCEPTABLE = "NOT_ACCEPTABLE";

@@ -213,16 +213,14 @@ class RulesTest {
 
     @Test
     void a_malformed_chunk_in_an_ordinary_request_is_not_blamed_on_the_instance() throws Exception {
-        var forwarded = new CompletableFuture<Void>();
-        storage(connection -> {
-            forwarded.complete(null);
-            connection.getInputStream().readAllBytes();
-        });
-        try (var connection = begin("PUT /chat HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")) {
-            forwarded.get();
-            Posed.says("zz\r\n").meet(connection);
+        Owner storage = storage();
+        try (var connection =
+                begin("PUT /chat HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n")) {
+            assertThat(Wire.head(connection.getInputStream())).startsWith("HTTP/1.1 100");
+            Posed.says("2\r\nab\r\nzz\r\n").meet(connection);
             assertThat(Wire.head(connection.getInputStream())).startsWith("HTTP/1.1 400");
         }
+        assertThat(storage.asked()).isEmpty();
     }
 
     @Test

@@ -33,6 +33,8 @@ class UpstreamConnectionsTest {
 
     private static final AtomicInteger SERVICES = new AtomicInteger();
     private static final Posed.Manners NEVER_RESPONDS = connection -> {};
+    private static final String FIRST_CHUNK =
+            " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n1\r\ny\r\n";
 
     @Inject
     EmbeddedServer server;
@@ -97,25 +99,28 @@ class UpstreamConnectionsTest {
     }
 
     @Test
-    void a_chunked_body_that_grows_too_large() throws IOException {
-        exceed(start(NEVER_RESPONDS), 65_536);
+    void a_chunked_body_that_grows_too_large_takes_no_connection() throws IOException {
+        try (Socket connection = Wire.connect(server.getPort())) {
+            Posed.says("PUT " + start(NEVER_RESPONDS) + FIRST_CHUNK).meet(connection);
+            exceed(connection, 65_536);
+        }
+        assertThat(accepted).hasValue(0);
     }
 
     @Test
     void an_upload_that_grows_beyond_the_limit_of_its_rule() throws IOException {
-        exceed(start("uploads", NEVER_RESPONDS), 1_048_576);
+        try (Socket connection = forward("PUT " + start("uploads", NEVER_RESPONDS) + FIRST_CHUNK)) {
+            exceed(connection, 1_048_576);
+        }
     }
 
-    private void exceed(String path, int limit) throws IOException {
-        try (Socket connection = forward("PUT " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
-                + "Transfer-Encoding: chunked\r\n\r\n1\r\ny\r\n")) {
-            Posed.says(Integer.toHexString(limit) + "\r\n" + "y".repeat(limit)).meet(connection);
+    private static void exceed(Socket connection, int limit) throws IOException {
+        Posed.says(Integer.toHexString(limit) + "\r\n" + "y".repeat(limit)).meet(connection);
 
-            assertThat(connection.getInputStream().readAllBytes())
-                    .asString()
-                    .startsWith("HTTP/1.1 413")
-                    .contains(limit + " bytes");
-        }
+        assertThat(connection.getInputStream().readAllBytes())
+                .asString()
+                .startsWith("HTTP/1.1 413")
+                .contains(limit + " bytes");
     }
 
     @Test
@@ -137,13 +142,12 @@ class UpstreamConnectionsTest {
         assertThat(accepted).hasValue(0);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {413, 429, 431})
-    void a_service_that_refuses_a_request_before_its_body_is_complete(int status) throws IOException {
-        String path = start(Posed.says("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n"));
+    @Test
+    void a_service_that_refuses_an_upload_before_it_is_complete() throws IOException {
+        String path = start("uploads", Posed.says("HTTP/1.1 413 No\r\nContent-Length: 0\r\n\r\n"));
 
-        try (Socket connection = forward("POST " + path + " HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\ny")) {
-            assertThat(Wire.head(connection.getInputStream())).startsWith("HTTP/1.1 " + status);
+        try (Socket connection = forward("PUT " + path + FIRST_CHUNK)) {
+            assertThat(Wire.head(connection.getInputStream())).startsWith("HTTP/1.1 413");
             await().until(() -> open.get() == 0);
         }
     }
@@ -162,8 +166,7 @@ class UpstreamConnectionsTest {
     @ValueSource(
             strings = {
                 "\r\n",
-                "Content-Length: 9\r\n\r\ny",
-                "Transfer-Encoding: chunked\r\n\r\n1\r\ny\r\n",
+                "Content-Length: 1\r\n\r\ny",
                 "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
             })
     void a_caller_that_leaves_before_the_response(String rest) throws IOException {
