@@ -3,6 +3,7 @@ package dev.warren.users;
 import static java.util.stream.Collectors.joining;
 
 import dev.warren.edge.problem.ProblemException;
+import dev.warren.edge.security.Caller;
 import dev.warren.events.Catalogue;
 import dev.warren.events.EventContract;
 import dev.warren.events.RequestType;
@@ -32,6 +33,14 @@ public final class OpenOrders {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
     private static final int MOST_NAMED = 10;
 
+    private static final String ADVICE_FOR_CUSTOMER = "Try again when nothing is open, or ask the shop for help";
+
+    /** A cancellation is refused once units have shipped, and would refund them if an operator insisted. */
+    private static final String ADVICE_FOR_OPERATOR =
+            "Ship each order, or cancel it if nothing has shipped. Of a partly shipped order, cancel the open units"
+                    + " with POST /orders/{id}/returns. Try again when all payments, refunds and disputes have ended."
+                    + " To erase the user now, and lose the addresses of the open orders, add ?force=true";
+
     private final Requests requests;
 
     OpenOrders(Requests requests) {
@@ -44,7 +53,7 @@ public final class OpenOrders {
      * @throws ProblemException 409 {@code OPEN_ORDERS}, which names the orders
      * @throws UnavailableException if one of the services does not reply
      */
-    public void requireNone(UserId user) {
+    public void requireNone(UserId user, Caller caller) {
         var open = new ArrayList<String>();
         var ordersReply = ask(Catalogue.OPEN_ORDERS, user);
         var paymentsReply = ask(Catalogue.OPEN_PAYMENTS, user);
@@ -57,21 +66,21 @@ public final class OpenOrders {
             open.add("These orders have an open payment, refund or dispute: %s.".formatted(names(payments)));
         }
         if (!open.isEmpty()) {
+            open.add(caller.isOperator() ? ADVICE_FOR_OPERATOR : ADVICE_FOR_CUSTOMER);
             throw refusal(user, String.join(" ", open));
         }
     }
 
     /** Returns the refusal for a user who has an order that {@link #requireNone} may not have seen. */
-    public static ProblemException placedMeanwhile(UserId user) {
-        return refusal(user, "An order was placed during this request.");
+    public static ProblemException changedMeanwhile(UserId user) {
+        return refusal(user, "An order was placed or changed just now. Try again in a few seconds");
     }
 
     private static ProblemException refusal(UserId user, String reason) {
         return new ProblemException(
                 HttpStatus.CONFLICT,
                 "OPEN_ORDERS",
-                "User %s cannot be erased yet. %s Try again when nothing is open, or ask the shop to erase the user"
-                        .formatted(user, reason));
+                "User %s cannot be erased yet. %s".formatted(user, reason));
     }
 
     private CompletableFuture<Hits> ask(RequestType<UserLookup, Hits> type, UserId user) {
@@ -83,7 +92,7 @@ public final class OpenOrders {
             return reply.join().ids();
         } catch (CompletionException failure) {
             log.warn(
-                    "A customer's erasure was refused, because {} did not list the open orders: {}",
+                    "An erasure was refused, because {} did not list the open orders: {}",
                     service,
                     failure.getMessage());
             throw new UnavailableException(service + " did not reply", RETRY_AFTER, failure.getCause());

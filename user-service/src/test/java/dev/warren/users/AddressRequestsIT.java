@@ -87,7 +87,7 @@ class AddressRequestsIT {
         var racing = IntStream.range(0, 20)
                 .mapToObj(i -> ask(Catalogue.ADDRESS_STORE, new AddressStore(user, address("Street " + i))))
                 .toList();
-        service.client().send("DELETE", "/users/" + user, "").json(202);
+        service.client().send("DELETE", "/users/" + user + "?force=true", "").json(202);
 
         assertThat(find(user, erased)).isNull();
         racing.forEach(CompletableFuture::join);

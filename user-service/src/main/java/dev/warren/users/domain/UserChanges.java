@@ -11,11 +11,15 @@ import dev.warren.users.domain.UserInput.ChangeProfile;
 import dev.warren.users.domain.UserInput.ChangeUser;
 import dev.warren.users.domain.UserInput.EraseUser;
 import dev.warren.users.domain.UserInput.RegisterUser;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
 /** What becomes of a user who is asked for over HTTP. Each change says one event, with the next sequence; no change says nothing. */
 final class UserChanges {
+
+    /** From the storing of an address until its order is committed and a check for open orders has ended. */
+    private static final Duration LONGEST_PLACEMENT = Duration.ofSeconds(15);
 
     private UserChanges() {}
 
@@ -81,11 +85,22 @@ final class UserChanges {
 
     private static Decision<Account, Void> erase(Account account, User user, EraseUser command, Instant now) {
         var checked = command.checkedOrders();
-        if (checked != null && !checked.containsAll(account.reservations().keySet())) {
+        if (checked != null && (!checked.containsAll(account.reservations().keySet()) || mayBePlacing(account, now))) {
             return Decision.ignore();
         }
         var next = user.erased();
         return become(account.with(next)).publish(new UserErased(user.id()), next.sequence(), now);
+    }
+
+    /**
+     * An order stores its address before it is committed, so no check can see it until then. A free order has no credit
+     * step that would cancel it after the erasure. Once its event has arrived, it has a reservation.
+     */
+    private static boolean mayBePlacing(Account account, Instant now) {
+        return account.addressUsedAt() instanceof Instant used
+                && now.isBefore(used.plus(LONGEST_PLACEMENT))
+                && account.reservations().values().stream()
+                        .allMatch(it -> it.answer().at().isBefore(used));
     }
 
     private static Decided<Account, Void> become(Account next) {

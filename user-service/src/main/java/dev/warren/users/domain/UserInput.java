@@ -61,7 +61,7 @@ public sealed interface UserInput {
      * Their personal data goes; the account stays, so that its books still balance.
      *
      * @param checkedOrders the user's newest orders before the check for open ones. The command has no effect if the
-     *     account has another order. Null to erase in any case
+     *     account has another order, or one is being placed. Null to erase in any case
      */
     record EraseUser(
             UserId userId, IfMatch ifMatch, @Nullable Set<OrderId> checkedOrders) implements ChangeUser {

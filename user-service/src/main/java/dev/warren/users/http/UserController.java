@@ -30,6 +30,7 @@ import dev.warren.users.domain.UserInput.RegisterUser;
 import dev.warren.users.storage.Users;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Consumes;
@@ -52,11 +53,15 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Registers, changes and erases users, and sets their credit limits. */
 @Controller("/users")
 @Secured({Roles.CUSTOMER, Roles.OPERATOR})
 class UserController {
+
+    private static final Logger log = LoggerFactory.getLogger(UserController.class);
 
     private final NoArgGenerator ids;
     private final Registering registering;
@@ -165,11 +170,13 @@ class UserController {
 
     /**
      * Erases a user's personal data in all services. The account remains without personal data. Repeating the request
-     * has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is
-     * open, and get 503 if that cannot be checked. Credit that is reserved during the check gives 409 too.
-     * Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order
-     * whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero
-     * returns 400. Other open orders complete, but their notifications fail.
+     * has no further effect. It is refused while an order, a delivery, a refund or a dispute is open, and returns 503 if
+     * that cannot be checked. Afterwards, the user and the addresses of their orders return 410, and their list of
+     * orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an
+     * address or a total of zero returns 400.
+     *
+     * @param force for operators: erases the user although something is open. Open orders then continue without an
+     *     address, and their notifications fail
      */
     @Delete("/{id}")
     @Consumes(MediaType.ALL)
@@ -180,22 +187,32 @@ class UserController {
                     + " the event.")
     @ApiResponse(
             responseCode = "409",
-            description = "The caller is the customer, and has an open order, refund or dispute.")
+            description = "The user has an open order, refund or dispute, or an order was placed or changed just now.")
     @ExecuteOn(TaskExecutors.BLOCKING)
-    CompletionStage<HttpResponse<?>> eraseUser(HttpRequest<?> http, Caller caller, String id) throws SQLException {
+    CompletionStage<HttpResponse<?>> eraseUser(
+            HttpRequest<?> http, Caller caller, String id, @Nullable @QueryValue Boolean force) throws SQLException {
         UserId userId = userId(id, caller);
         IfMatch ifMatch = IfMatch.of(http);
+        boolean isForced = Boolean.TRUE.equals(force);
+        if (isForced && !caller.isOperator()) {
+            throw new ProblemException(
+                            HttpStatus.FORBIDDEN, "FORBIDDEN", "Only an operator can force an erasure. Omit force")
+                    .at("force", true);
+        }
+        User user = present(users.find(userId.value()).orElse(null), userId);
         Set<OrderId> checkedOrders = null;
-        boolean isCustomer = caller.only().isPresent();
-        if (isCustomer
-                && !present(users.find(userId.value()).orElse(null), userId).isErased()) {
+        if (!isForced && !user.isErased()) {
+            ifMatch.require(user.version());
             // Read first, so that the check sees each of them. The credit step cancels an order after the erasure.
             checkedOrders = users.newestOrders(userId.value());
-            openOrders.requireNone(userId);
+            openOrders.requireNone(userId, caller);
         }
         return commands.submit(new EraseUser(userId, ifMatch, checkedOrders)).thenApply(account -> {
             if (!present(account == null ? null : account.user(), userId).isErased()) {
-                throw OpenOrders.placedMeanwhile(userId);
+                throw OpenOrders.changedMeanwhile(userId);
+            }
+            if (isForced && !user.isErased()) {
+                log.info("Staff action by {}: a forced erasure of user {}", caller.name(), userId);
             }
             return HttpResponse.accepted();
         });

@@ -25,7 +25,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -76,22 +78,27 @@ public final class AccountStates implements States<UserId, Account, UserInput> {
         for (User user : users.get()) {
             accounts.put(user.id(), new Account(user.id(), user, Map.of()));
         }
-        for (UserInput input : inputs) {
-            if (input instanceof EraseUser it && it.checkedOrders() != null) {
-                var own = reserved.computeIfAbsent(it.userId(), user -> new HashMap<>());
-                ReservationRows.TABLE
-                        .select(
-                                transaction,
-                                ReservationRows.NEWEST_OF_USER,
-                                it.userId().value())
-                        .forEach(reservation -> own.putIfAbsent(reservation.orderId(), reservation));
-            }
-        }
         reserved.forEach((userId, reservations) ->
                 accounts.put(userId, new Account(userId, of(userId, accounts).user(), reservations)));
+        for (UserInput input : inputs) {
+            if (input instanceof EraseUser it && it.checkedOrders() != null && accounts.containsKey(it.userId())) {
+                accounts.put(it.userId(), withRecentActivity(transaction, of(it.userId(), accounts)));
+            }
+        }
         replays.forEach((asked, first) ->
                 accounts.put(asked, of(first.userId(), accounts).with(first)));
         return accounts;
+    }
+
+    /** Adds what tells an erasure that its check for open orders may have missed one. */
+    private static Account withRecentActivity(Connection transaction, Account locked) throws SQLException {
+        UUID user = locked.userId().value();
+        Account account = locked;
+        for (Reservation it : ReservationRows.TABLE.select(transaction, ReservationRows.NEWEST_OF_USER, user)) {
+            account = account.with(it);
+        }
+        List<Instant> used = Sql.select(transaction, Addresses.LAST_USE, row -> row.time("used_at"), user);
+        return used.isEmpty() ? account : account.withAddressUsedAt(used.getFirst());
     }
 
     @Override

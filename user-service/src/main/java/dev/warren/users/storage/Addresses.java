@@ -10,6 +10,8 @@ import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -23,11 +25,14 @@ public final class Addresses {
 
     private static final String DIGEST = "encode(sha256(convert_to(?, 'UTF8')), 'hex')";
 
-    /** The lock makes an erasure either come first, or find the new row. */
+    /** The lock makes an erasure either come first, or see this use of the address. */
     private static final String ADD = """
-            insert into addresses (id, user_id, digest, address)
-            select ?, user_id, %s, ? from accounts where user_id = ? and name is not null for share
-            on conflict (user_id, digest) do nothing""".formatted(DIGEST);
+            insert into addresses (id, user_id, digest, address, used_at)
+            select ?, user_id, %s, ?, ? from accounts where user_id = ? and name is not null for share
+            on conflict (user_id, digest) do update set used_at = excluded.used_at""".formatted(DIGEST);
+
+    static final String LAST_USE =
+            "select used_at from addresses where user_id = ? and used_at is not null order by used_at desc limit 1";
 
     private static final String ID = "select id from addresses where user_id = ? and digest = " + DIGEST;
     private static final String BY_ID = "select id, address from addresses where user_id = ? and id = ?";
@@ -38,16 +43,19 @@ public final class Addresses {
             .build();
 
     private final DataSource database;
+    private final Clock clock;
 
-    Addresses(DataSource database) {
+    Addresses(DataSource database, Clock clock) {
         this.database = database;
+        this.clock = clock;
     }
 
     /** Stores the address, unless the user has an equal one. The reply has no ID if the user is unknown or erased. */
     public AddressStore.Stored store(AddressStore request) throws SQLException, JsonProcessingException {
         UUID user = request.userId().value();
         String json = JSON.writeValueAsString(request.address());
-        Sql.transact(database, it -> Sql.update(it, ADD, UUID.randomUUID(), json, json, user));
+        Instant now = Instant.ofEpochMilli(clock.millis());
+        Sql.transact(database, it -> Sql.update(it, ADD, UUID.randomUUID(), json, json, now, user));
         List<UUID> ids = Sql.select(database, ID, row -> row.id("id"), user, json);
         return new AddressStore.Stored(ids.isEmpty() ? null : ids.getFirst());
     }

@@ -71,7 +71,7 @@ class AccessIT {
     }
 
     @Test
-    void only_an_operator_can_erase_a_customer_with_an_open_order_or_payment() throws Exception {
+    void a_customer_with_an_open_order_or_payment_is_erased_only_if_an_operator_insists() throws Exception {
         String ada = register(TestTokens.operator(), SOMEBODY).id();
         UUID order = UUID.randomUUID();
 
@@ -81,7 +81,11 @@ class AccessIT {
                             .problem(409, "OPEN_ORDERS")
                             .toString())
                     .contains("not finished: " + order)
-                    .doesNotContain("dispute");
+                    .doesNotContain("dispute", "force");
+            assertThat(erase(ada, TestTokens.operator())
+                            .problem(409, "OPEN_ORDERS")
+                            .toString())
+                    .contains("not finished: " + order, "/returns", "?force=true");
         }
         try (var orders = ofOrderService(surroundings.vhost());
                 var payments = ofPaymentService(surroundings.vhost(), order)) {
@@ -90,9 +94,11 @@ class AccessIT {
                             .toString())
                     .contains("dispute: " + order)
                     .doesNotContain("not finished");
+            erase(ada + "?force=false", TestTokens.operator()).problem(409, "OPEN_ORDERS");
+            erase(ada + "?force=true", TestTokens.customer(ada)).problem(403, "FORBIDDEN");
             assertThat(isErased(ada)).isFalse();
 
-            assertThat(erase(ada, TestTokens.operator()).status()).isEqualTo(202);
+            assertThat(erase(ada + "?force=true", TestTokens.operator()).status()).isEqualTo(202);
             assertThat(isErased(ada)).isTrue();
             assertThat(erase(ada, TestTokens.customer(ada)).status())
                     .as("a repeated erasure")
@@ -105,7 +111,7 @@ class AccessIT {
         String ada = register(TestTokens.operator(), SOMEBODY).id();
 
         try (var orders = ofOrderService(surroundings.vhost())) {
-            erase(ada, TestTokens.customer(ada)).problem(503, "UNAVAILABLE");
+            erase(ada, TestTokens.operator()).problem(503, "UNAVAILABLE");
         }
         assertThat(isErased(ada)).isFalse();
     }

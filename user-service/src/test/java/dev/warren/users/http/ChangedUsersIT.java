@@ -75,7 +75,7 @@ class ChangedUsersIT {
         service.bean(Notes.class).add(other.value(), note, null);
         assertThat(notesOf(other)).hasSize(1);
 
-        client.send("DELETE", "/users/" + buyer, "");
+        client.send("DELETE", "/users/" + buyer + "?force=true", "");
 
         await().until(() -> notesOf(other).isEmpty());
     }
@@ -111,7 +111,7 @@ class ChangedUsersIT {
                 .problem(422, "IDEMPOTENCY_KEY_REUSED");
         assertThat(notesOf(buyer)).hasSize(1);
 
-        client.send("DELETE", "/users/" + buyer, "");
+        client.send("DELETE", "/users/" + buyer + "?force=true", "");
         addNote(buyer, order, key).problem(404, "NOT_FOUND");
     }
 
@@ -224,7 +224,7 @@ class ChangedUsersIT {
         UserId ada = register();
 
         for (int time = 0; time < 2; time++) {
-            var erased = client.send("DELETE", "/users/" + ada, "");
+            var erased = client.send("DELETE", "/users/" + ada + "?force=true", "");
             assertThat(erased.status()).as(erased.text()).isEqualTo(202);
         }
 
@@ -243,7 +243,7 @@ class ChangedUsersIT {
         String key = UUID.randomUUID().toString();
         var registered = client.send("POST", "/users", ADA, "Idempotency-Key", key);
         UserId ada = UserId.parse(registered.id());
-        client.send("DELETE", "/users/" + ada, "");
+        client.send("DELETE", "/users/" + ada + "?force=true", "");
 
         for (String body : List.of(ADA, ADA.replace("Ada", "Eve"))) {
             var late = client.send("POST", "/users", body, "Idempotency-Key", key);

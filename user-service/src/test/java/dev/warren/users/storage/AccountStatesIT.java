@@ -24,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.edge.caching.IfMatch;
+import dev.warren.events.Address;
+import dev.warren.events.AddressStore;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
@@ -32,6 +34,7 @@ import dev.warren.messaging.Decision;
 import dev.warren.messaging.States.Change;
 import dev.warren.users.Fixtures;
 import dev.warren.users.domain.Account;
+import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Credit;
 import dev.warren.users.domain.CreditDecider;
@@ -43,6 +46,9 @@ import dev.warren.users.domain.UserInput.EraseUser;
 import dev.warren.users.domain.UserInput.OrderCancelled;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +102,7 @@ class AccountStatesIT {
     }
 
     @Test
-    void an_own_erasure_has_no_effect_after_an_order_that_its_check_may_have_missed() throws SQLException {
+    void an_erasure_has_no_effect_after_an_order_that_its_check_may_have_missed() throws SQLException {
         var users = new Users(DATABASE);
         var account = accountOf(aUser());
         save(null, account);
@@ -111,6 +117,27 @@ class AccountStatesIT {
 
         assertThat(decider.decide(load(early).get(USER), early, LATER)).isInstanceOf(Decision.Ignored.class);
         assertThat(decider.decide(load(late).get(USER), late, LATER)).isInstanceOf(Decision.Decided.class);
+    }
+
+    @Test
+    void an_erasure_has_no_effect_while_an_order_has_used_an_address_and_may_not_be_committed() throws Exception {
+        var account = accountOf(aUser());
+        save(null, account);
+        var address = new AddressStore(USER, new Address("Ada", null, "Elm 1", null, null, "Leeds", null, "GB", null));
+        new Addresses(DATABASE, Clock.fixed(LATER.minusSeconds(3600), ZoneOffset.UTC)).store(address);
+        assertThat(erases(LATER)).isTrue();
+
+        new Addresses(DATABASE, Clock.fixed(LATER, ZoneOffset.UTC)).store(address);
+        assertThat(erases(LATER.plusSeconds(1))).isFalse();
+        assertThat(erases(LATER.plusSeconds(15))).as("no order has followed").isTrue();
+
+        save(account, account.with(new Reservation.Paid(ORDER, USER, NOTHING, Answer.first(LATER))));
+        assertThat(erases(LATER.plusSeconds(1))).as("the check has seen the order").isTrue();
+    }
+
+    private boolean erases(Instant now) throws SQLException {
+        var erasure = new EraseUser(USER, IfMatch.ANYTHING, new Users(DATABASE).newestOrders(USER.value()));
+        return new CreditDecider().decide(load(erasure).get(USER), erasure, now) instanceof Decision.Decided;
     }
 
     static Stream<Reservation> everyReservation() {

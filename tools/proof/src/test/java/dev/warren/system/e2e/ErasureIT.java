@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A user is erased while an order is open and messages about them are parked. */
+/** An operator forces an erasure while an order is open and messages about them are parked. */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 class ErasureIT {
@@ -62,7 +62,9 @@ class ErasureIT {
         assertThat(places())
                 .contains("user-service: table public.accounts", "notification-service: table public.recipients");
 
-        users.delete("/users/" + user).expect(202);
+        assertThat(users.delete("/users/" + user).expect(409).get("detail").asText())
+                .contains(confirmed, open);
+        users.delete("/users/" + user + "?force=true").expect(202);
         orders.get("/orders/%s/address".formatted(confirmed)).expect(410);
         await().atMost(SOON).untilAsserted(() -> assertThat(places()).isEmpty());
         publish(damaged(user));

@@ -36,6 +36,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @NullMarked
 class OwnErasureIT {
 
+    private static final Map<String, String> ADDRESS =
+            Map.of("name", "Ada", "line1", "1 Elm Street", "city", "Leeds", "country", "GB");
+
     private final String secret = Secrets.newPassword() + Secrets.newPassword();
     private final Rig system;
     private final Edge orders;
@@ -97,18 +100,16 @@ class OwnErasureIT {
         expectRefusal("refund or dispute: " + refunded);
         system.stripe().books().decide(refund.get("reference").asText(), true);
         awaitPayment(refunded, "/refunds/0/status", "SUCCEEDED");
+        // A refunded order cannot ship, so its address is no reason to refuse.
+        orders.put("/orders/%s/address".formatted(refunded), ADDRESS).expect(202);
 
-        String disputed = place("pm_card_createDispute");
+        String disputed = place("pm_card_createDispute", Map.of("deliveryAddress", ADDRESS));
         StockedShop.settled(orders, disputed);
         JsonNode dispute = awaitPayment(disputed, "/status", "DISPUTED").at("/disputes/0");
         expectRefusal("refund or dispute: " + disputed);
         orders.post("/orders/%s/fulfill".formatted(disputed)).expect(409);
         system.stripe().books().decide(dispute.get("reference").asText(), true);
         awaitPayment(disputed, "/status", "CAPTURED");
-        var address = Map.of("name", "Ada", "line1", "1 Elm Street", "city", "Leeds", "country", "GB");
-        orders.put("/orders/%s/address".formatted(disputed), address).expect(202);
-        // A refunded order cannot ship, so its address is no reason to refuse.
-        orders.put("/orders/%s/address".formatted(refunded), address).expect(202);
         expectRefusal("These orders are not finished: %s.".formatted(disputed));
         orders.post("/orders/%s/fulfill".formatted(disputed)).expect(202);
 
@@ -124,8 +125,12 @@ class OwnErasureIT {
     }
 
     private String place(String card) throws IOException {
+        return place(card, Map.of("deliveryCountry", "GB"));
+    }
+
+    private String place(String card, Map<String, ?> delivery) throws IOException {
         var order = new HashMap<>(Orders.order(user, "book", 1, "20.00", card));
-        order.put("deliveryCountry", "GB");
+        order.putAll(delivery);
         return orders.post("/orders", order).expect(202).get("id").asText();
     }
 
