@@ -59,6 +59,10 @@ public record Details(
         return LINE_BYTES + text.getBytes(StandardCharsets.UTF_8).length;
     }
 
+    Details withoutAddress() {
+        return new Details(lines, reference, locale, null, shipment);
+    }
+
     static Details of(@Nullable String reference, @Nullable String locale) {
         return new Details(null, reference, locale, null, null);
     }

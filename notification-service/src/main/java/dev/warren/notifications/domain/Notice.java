@@ -130,7 +130,10 @@ public record Notice(
         return Objects.requireNonNullElseGet(details.lines(), () -> OrderLines.of(items));
     }
 
-    /** Under an id of its own, or the recipient's side would drop it as one that it has. */
+    /**
+     * Returns a copy with an id of its own, because the recipient's side would drop a known one. Only a shipment keeps
+     * its address: that of a confirmation may have been corrected since.
+     */
     Notice again(SendAgain request) {
         Topic copy = request.topic();
         return new Notice(
@@ -146,7 +149,7 @@ public record Notice(
                 refusalCode,
                 request.key(),
                 refund,
-                details);
+                details.shipment() == null ? details.withoutAddress() : details);
     }
 
     public static NotificationId id(OrderId order, Topic topic) {

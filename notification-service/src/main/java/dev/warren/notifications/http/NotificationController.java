@@ -111,7 +111,7 @@ final class NotificationController {
      * already resent this email with the same {@code Idempotency-Key}, nothing is sent.
      *
      * <p>The original must be sent or have failed. Each request queues another copy, even while an earlier copy is
-     * being sent. A copy of a confirmation shows the delivery address at the time of the confirmation.
+     * being sent. A copy of a confirmation shows no delivery address, because that may have changed.
      */
     @Post("/{id}/resend")
     @Consumes(MediaType.ALL)

@@ -11,6 +11,7 @@ import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentId;
 import dev.warren.events.PaymentStep;
+import dev.warren.events.Tracking;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Topic.Kind;
@@ -154,6 +155,22 @@ class EmailsOfOneOrderTest {
         receive(SUCCEEDED, 2);
 
         assertThat(sent.getLast().notice().details()).isEqualTo(Details.of(Fixtures.REFERENCE, "de"));
+    }
+
+    @Test
+    void a_copy_shows_the_address_of_a_parcel_but_not_one_that_may_have_been_corrected() {
+        receive(Fixtures.receipt("de", List.of(Fixtures.goods("TEA", "Tea", 1, "EUR 10", "0.07"))), 3);
+        receive(Fixtures.shipped(new Tracking("DHL", "1Z", null)), 5);
+
+        for (Notify original : List.copyOf(sent)) {
+            decide(original.alreadySent());
+            decide(new NotificationInput.SendAgain(ORDER, ADA, original.notice().topic().copy(1), null));
+        }
+
+        assertThat(sent)
+                .map(it -> it.notice().details().addressId())
+                .containsExactly(Fixtures.ADDRESS_ID, Fixtures.ADDRESS_ID, null, Fixtures.ADDRESS_ID);
+        assertThat(sent.get(2).notice().lines()).isEqualTo(sent.getFirst().notice().lines());
     }
 
     private void receive(Object event, long sequence) {
