@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** Awards one point for each whole unit of a confirmed order's total, until the order is cancelled. */
+/** Awards one point for each whole unit of a confirmed order's total that is neither returned nor cancelled. */
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 public class Points implements WarrenCustomizer {
@@ -45,16 +45,38 @@ public class Points implements WarrenCustomizer {
         }
     }
 
+    /** A return can arrive twice, or before the confirmation, for which it then stands in. */
+    @WarrenListener(retries = 2)
+    void deduct(ItemsReturned units) throws SQLException {
+        award(new OrderConfirmed(units.orderId(), units.userId(), units.total()));
+        long points = lock(units.orderId());
+        String insert = "insert into returns values (?, ?, ?) on conflict do nothing";
+        Sql.update(transaction, insert, units.orderId(), units.number(), units.worth());
+        // Rounded once for the order, so that returning everything in parts leaves no point.
+        String kept = "select greatest(floor(? - sum(worth)), 0) as points from returns where order_id = ?";
+        long left = Sql.select(transaction, kept, row -> row.number("points"), units.total().amount(), units.orderId())
+                .getFirst();
+        takeBack(units.orderId(), units.userId(), points - left);
+    }
+
     /** A cancellation can arrive first. Its row without points then keeps the confirmation from awarding any. */
     @WarrenListener(retries = 2)
     void revoke(OrderCancelled order) throws SQLException {
         String insert = "insert into points values (?, ?, 0) on conflict (order_id) do nothing";
         Sql.update(transaction, insert, order.orderId(), order.userId());
-        String lock = "select points from points where order_id = ? for update";
-        long points = Sql.select(transaction, lock, row -> row.number("points"), order.orderId()).getFirst();
+        takeBack(order.orderId(), order.userId(), lock(order.orderId()));
+    }
+
+    /** Returns the order's points. Its other events wait until this transaction ends. */
+    private long lock(UUID order) throws SQLException {
+        String sql = "select points from points where order_id = ? for update";
+        return Sql.select(transaction, sql, row -> row.number("points"), order).getFirst();
+    }
+
+    private void takeBack(UUID order, UUID user, long points) throws SQLException {
         if (points > 0) {
-            Sql.update(transaction, "update points set points = 0 where order_id = ?", order.orderId());
-            warren.publish(new PointsRevoked(order.orderId(), order.userId(), points));
+            Sql.update(transaction, "update points set points = points - ? where order_id = ?", points, order);
+            warren.publish(new PointsRevoked(order, user, points));
         }
     }
 

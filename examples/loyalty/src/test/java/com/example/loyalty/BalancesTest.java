@@ -29,8 +29,6 @@ import org.junit.jupiter.api.Test;
 @WithBrokerAndDatabase
 class BalancesTest {
 
-    private static final String EARNED = "loyalty.points-earned.v1";
-
     @Singleton
     @Requires(property = "test.catch-up", value = "true")
     static class CatchUp implements WarrenCustomizer {
@@ -41,19 +39,33 @@ class BalancesTest {
     }
 
     @Test
-    void cancelled_and_free_orders_leave_no_points(TestDatabase database, TestVhost broker) throws Exception {
+    void cancelled_and_returned_units_leave_no_points(TestDatabase database, TestVhost broker) throws Exception {
         Flow flow = Flow.named("cancelled-after-payment");
         FlowEvent confirmed = find(flow, "order.confirmed");
         FlowEvent cancelled = find(flow, "order.cancelled");
         FlowEvent free = FlowEvent.parse(confirmed.toString().replaceAll("\"amount\":\"[0-9.]+\"", "\"amount\":\"0.00\""));
+        // Of 64.40, the teapot is worth 26.90 and the tea 25.00, for which nothing more is refunded.
+        List<FlowEvent> returns = Flow.named("returned").events().stream()
+                .filter(it -> it.isA("order.items-returned"))
+                .toList();
+        FlowEvent teapot = returns.getFirst();
+        FlowEvent tea = FlowEvent.parse(
+                returns.getLast().toString().replace("\"refund\":{\"amount\":\"25.00\"", "\"refund\":{\"amount\":\"0.00\""));
 
         try (var application = start(database, broker, false)) {
             assertEquals(
-                    List.of(EARNED, "loyalty.points-revoked.v1"),
+                    List.of(64L, -64L),
                     replay(application, broker, confirmed, confirmed, cancelled, cancelled, confirmed));
             assertEquals(List.of(), replay(application, broker, cancelled, confirmed));
             assertEquals(List.of(), replay(application, broker, free, cancelled));
+            assertEquals(
+                    List.of(64L, -27L, -25L, -12L),
+                    replay(application, broker, confirmed, teapot, teapot, tea, cancelled));
+            assertEquals(List.of(), replay(application, broker, cancelled, teapot, confirmed));
             assertEquals(List.of(), application.getBean(Points.class).balances());
+
+            assertEquals(List.of(64L, -25L, -27L), replay(application, broker, tea, confirmed, teapot, tea));
+            assertEquals(12, application.getBean(Points.class).balances().getFirst().points());
         }
     }
 
@@ -100,8 +112,8 @@ class BalancesTest {
         return flow.events().stream().filter(it -> it.isA(type)).findFirst().orElseThrow();
     }
 
-    /** Delivers the events as those of a new order, each with a new id. Returns the types that the service publishes. */
-    private static List<String> replay(ApplicationContext application, TestVhost broker, FlowEvent... events)
+    /** Delivers the events as those of a new order, each with a new id. Returns the published changes of its points. */
+    private static List<Long> replay(ApplicationContext application, TestVhost broker, FlowEvent... events)
             throws InterruptedException {
         String order = UUID.randomUUID().toString();
         List<FlowEvent> copies = Stream.of(events)
@@ -110,7 +122,7 @@ class BalancesTest {
                 .toList();
         Warren warren = application.getBean(WarrenTemplate.class).warren();
         return new Flow("order", copies).replay("loyalty", broker, warren::awaitIdle).published().stream()
-                .map(FlowEvent::type)
+                .map(it -> it.data().get("points").asLong() * (it.isA("loyalty.points-earned") ? 1 : -1))
                 .toList();
     }
 
