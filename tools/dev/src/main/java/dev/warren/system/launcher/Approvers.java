@@ -3,6 +3,8 @@ package dev.warren.system.launcher;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.system.topology.DescribedService;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,23 @@ public final class Approvers {
         // Another spelling of the same list would restart order-service.
         environment.put(VARIABLE, listed.equals(names(stored)) ? stored : String.join(",", listed));
         return environment;
+    }
+
+    /**
+     * Refuses what {@link #environment} would refuse, as far as that is known before these folders are built.
+     *
+     * @throws LocalException as {@link #environment}
+     */
+    public static void checkBeforeBuild(
+            Map<String, String> given, PreviousStart previous, List<Path> folders, List<String> removed) {
+        List<Service> known = folders.stream()
+                .map(it -> it.toAbsolutePath().normalize())
+                .distinct()
+                .flatMap(it -> DescribedService.beforeBuild(it).stream())
+                .map(it -> new Service(it, Service.ALL.size()))
+                .filter(it -> !removed.contains(it.label()))
+                .toList();
+        environment(given, previous, known, removed);
     }
 
     private static void requireListed(List<String> approvers, List<String> listed) {

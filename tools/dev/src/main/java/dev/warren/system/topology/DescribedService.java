@@ -165,6 +165,18 @@ public record DescribedService(
                 : Optional.empty();
     }
 
+    /**
+     * Returns the service if its {@code service.yml} describes it completely, so that a build cannot change it.
+     *
+     * @throws LocalException {@code BAD_DESCRIPTION}
+     */
+    public static Optional<DescribedService> beforeBuild(Path folder) {
+        Path file = folder.resolve(FILE);
+        return Optional.of(Files.exists(file) ? Words.in(file) : Words.NONE)
+                .filter(words -> words.run() != null)
+                .map(words -> words.described(folder));
+    }
+
     /** Returns whether it probably runs in a JVM. Its command may be a script. */
     @JsonIgnore
     public boolean isJava() {

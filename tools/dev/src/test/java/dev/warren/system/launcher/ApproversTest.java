@@ -28,6 +28,16 @@ class ApproversTest {
                 .hasMessageContainingAll("APPROVER_NOT_LISTED", "ORDERS_APPROVALS=stock,", "ORDERS_APPROVALS= to");
     }
 
+    @Test
+    void an_unlisted_approver_is_refused_before_its_build_if_its_file_describes_it() throws IOException {
+        Files.writeString(folder.resolve("service.yml"), "{build: mvn package}");
+        Approvers.checkBeforeBuild(Map.of(), PreviousStart.NONE, List.of(folder), List.of());
+
+        approver("stock");
+        assertThatThrownBy(() -> Approvers.checkBeforeBuild(Map.of(), PreviousStart.NONE, List.of(folder), List.of()))
+                .hasMessageStartingWith("APPROVER_NOT_LISTED");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "fraud", "fraud, stock"})
     void an_explicit_value_is_accepted_and_stays(String value) throws IOException {
