@@ -142,7 +142,30 @@ class ConsoleApiIT {
                 .hasSize(3)
                 .doesNotHaveDuplicates()
                 .allMatch(it -> it.get("reason").asText().contains("no rye"));
+        assertThat(local.get("/api/dead-letters?limit=1&group=" + rye.get("key").asText())
+                        .json()
+                        .get("count"))
+                .hasToString("3");
         assertThat(all("/api/dead-letters?limit=2&status=PARKED")).hasSize(5).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_message_of_a_paused_handler_counts_once_although_a_crash_has_left_two_copies() throws Exception {
+        String copies = "from outbox where position('warren-postponed' in properties) > 0";
+        bakery.warren.pause("loaf.counted.v1");
+        try {
+            bakery.publish(new Bakery.LoafCounted(UUID.randomUUID(), true));
+            await().until(() -> !bakery.texts("""
+                            insert into outbox select gen_random_uuid(), exchange, routing_key, properties, body,
+                                said_at + interval '1 minute', claimed_at + interval '1 minute'
+                            %s limit 1 returning id""".formatted(copies)).isEmpty());
+
+            assertThat(local.get("/api/overview").json().at("/postponed/bakery.events/loaf.counted.v1"))
+                    .hasToString("1");
+        } finally {
+            bakery.texts("delete " + copies + " returning id");
+            bakery.warren.resume("loaf.counted.v1");
+        }
     }
 
     /** A forecast skips a non-transactional handler, so none of its failures is predicted. */

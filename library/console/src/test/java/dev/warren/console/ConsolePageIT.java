@@ -161,6 +161,7 @@ class ConsolePageIT {
         see(".badge:text('Discarded')");
         click("a:has-text('Same cause')");
         see("h1:text('one cause')");
+        see(":text('2 messages of type loaf.ordered.v1')");
         bakery.stock.add("rye");
         click("main button:text-is('Forecast')");
         see("dialog p:has-text('calls the handler of all 2 messages')");

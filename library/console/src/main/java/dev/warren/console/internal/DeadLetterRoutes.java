@@ -67,7 +67,7 @@ final class DeadLetterRoutes {
             Instant lastFailedAt) {
 
         static GroupView of(DeadLetterGroups.Group it, boolean more) {
-            String reason = it.count() == 1 ? it.reason() : CauseGroup.label(it.reason());
+            String reason = it.count() == 1 ? it.reason() : CauseGroup.label(it.reason(), it.type());
             return new GroupView(
                     Long.toString(it.key()), it.handler(), it.type(), reason, it.count(), more, it.lastFailedAt());
         }
@@ -76,8 +76,11 @@ final class DeadLetterRoutes {
     /** A dead letter in a list. */
     record Listed(@JsonUnwrapped Member letter, @Nullable String subject) {}
 
-    /** @param redrives the latest bulk redrive, if there is one */
-    private record Letters<T>(@JsonUnwrapped Page<T> page, List<Redrive> redrives) {}
+    /**
+     * @param redrives the latest bulk redrive, if there is one
+     * @param count of all dead letters of the group, if one is listed
+     */
+    private record Letters<T>(@JsonUnwrapped Page<T> page, List<Redrive> redrives, @Nullable Long count) {}
 
     private DeadLetterRoutes() {}
 
@@ -93,7 +96,8 @@ final class DeadLetterRoutes {
                         .toList();
         var page =
                 Page.of(withSubjects(call, rows), limit, last -> last.letter().id());
-        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1));
+        Long count = group.isPresent() ? Long.valueOf(grouped(call).count(group.get())) : null;
+        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1), count);
     }
 
     static List<Listed> withSubjects(Call call, List<Member> letters) throws SQLException {
@@ -114,7 +118,7 @@ final class DeadLetterRoutes {
                 .map(it -> GroupView.of(it, !isComplete))
                 .toList();
         var page = Page.of(rows, limit, last -> offset + limit);
-        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1));
+        return new Letters<>(page.indexed(isComplete), letters(call).redrives(1), null);
     }
 
     /** Assigns new dead letters to their groups, and returns whether none is left. */

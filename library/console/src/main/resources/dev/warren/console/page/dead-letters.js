@@ -3,7 +3,7 @@
 import {groupActions} from "./dead-letter-actions.js";
 import {deadLetterView, statusBadge} from "./dead-letter.js";
 import {h} from "./dom.js";
-import {brief, number} from "./format.js";
+import {brief, number, plural} from "./format.js";
 import {badge, card, detail, empty, heading, mono, notice, pager, pastEnd, table, tabs, time} from "./parts.js";
 import {unfinishedRedrives} from "./redrive.js";
 
@@ -58,7 +58,11 @@ const groupView = (source, {parameters, href, mayChange}) => ({
     return [
       heading("Dead letters with one cause", {
         back: {label: "Dead letters", href: href({})},
-        about: newest && `${newest.type ?? "Messages without a type"}, handled by ${newest.handler}`,
+        about: newest && [
+          // An instance of the previous release sends no count.
+          page.count == null ? "Messages" : plural(page.count, "message"),
+          `${newest.type ? `of type ${newest.type}` : "without a type"}, handled by ${newest.handler}`,
+        ].join(" "),
         actions: newest && mayChange && groupActions(source, parameters.group),
       }),
       page.warnings?.map((warning) => notice("warn", warning)),

@@ -14,8 +14,12 @@ export function handlersView(source, {mayChange}) {
     };
     const state = (handler) => health.handlers[handler.name];
     const calls = ({name}) => recentRate(readings, (it) => it.handlers.find((other) => other.name === name)?.calls ?? 0);
-    const waiting = ({queue, types}) => {
-      const queued = waitingIn(queues.find((it) => it.name === queue));
+    const waiting = (handler) => {
+      const {queue, types} = handler;
+      const isStopped = state(handler) === "paused" || isOpen(health.circuitBreakers?.[`handler ${handler.name}`]);
+      // A stopped handler's messages leave the shared queue at once, so its sampled depth would count them twice.
+      const arePostponed = isStopped && queue in postponed && health.consuming === "yes";
+      const queued = arePostponed ? 0 : waitingIn(queues.find((it) => it.name === queue));
       return queued == null ? null : types.reduce((sum, type) => sum + (postponed[queue]?.[type] ?? 0), queued);
     };
     const known = (value, format) => (value == null ? "–" : format(value));

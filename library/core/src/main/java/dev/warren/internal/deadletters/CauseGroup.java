@@ -3,6 +3,8 @@ package dev.warren.internal.deadletters;
 import dev.warren.internal.events.Subjects;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,16 @@ public final class CauseGroup {
             return stays ? "$0" : "…";
         });
         return text.length() < reason.length() ? label + "…" : label;
+    }
+
+    /** Like {@link #label(String)}, but keeps the version of the event type, which all members of a group share. */
+    public static String label(String reason, @Nullable String type) {
+        if (type == null || type.isEmpty() || reason.length() > LONGEST) {
+            return label(reason);
+        }
+        return Stream.of(reason.split("(?<![\\w.-])" + Pattern.quote(type) + "(?![\\w-])", -1))
+                .map(CauseGroup::label)
+                .collect(Collectors.joining(type));
     }
 
     public static long hash(String handler, @Nullable String type, String reason) {

@@ -101,6 +101,12 @@ public final class DeadLetterGroups {
                 limit);
     }
 
+    public long count(long key) throws SQLException {
+        String select = "select count(*) as letters" + IN_GROUP;
+        return Sql.select(database, select, row -> row.number("letters"), letters.participant.name(), key)
+                .getFirst();
+    }
+
     /** Returns these dead letters, the parked ones first. */
     public List<Member> find(List<UUID> ids) throws SQLException {
         String select = MEMBER + OWN + "id = any(?) order by status <> 'PARKED', id desc";

@@ -40,10 +40,13 @@ public final class ScheduledEvents {
 
     /** In AMQP's encoding, a type follows its length. That tells it from a longer type and from a list of types. */
     private static final String POSTPONED = """
-            select type, count(*) as messages from /*warren.*/outbox, unnest(?::text[]) as type
+            from /*warren.*/outbox, unnest(?::text[]) as type
             where claimed_at < ? and %s and routing_key = ? and position(convert_to(?, 'UTF8') in properties) > 0
               and position(set_byte('0', 0, octet_length(type)) || convert_to(type, 'UTF8') in properties) > 0
-            group by type""".formatted(OutboxTable.COPY);
+            """.formatted(OutboxTable.COPY);
+
+    /** Only the encoded properties have a copy's message id, so more copies than this are counted by their rows. */
+    private static final int MOST_READ = 1_000;
 
     public enum Kind {
         DELAYED,
@@ -124,17 +127,29 @@ public final class ScheduledEvents {
      * and their type. The meters of a handler's own queue already include them.
      */
     public Map<String, Map<String, Long>> postponed(List<String> types) throws SQLException {
-        Map<String, Long> counts = Sql.select(
-                        database,
-                        POSTPONED,
-                        row -> Map.entry(row.text("type"), row.number("messages")),
-                        new Sql.Values("text", types.toArray()),
-                        clock.instant().plus(LONGEST_POSTPONED),
-                        service.ownExchange(),
-                        service.queue(),
-                        FailedMessages.POSTPONED)
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Object[] values = {
+            new Sql.Values("text", types.toArray()),
+            clock.instant().plus(LONGEST_POSTPONED),
+            service.ownExchange(),
+            service.queue(),
+            FailedMessages.POSTPONED
+        };
+        record Copy(String type, @Nullable String messageId) {}
+        List<Copy> copies = Sql.select(
+                database,
+                "select type, properties " + POSTPONED + "limit " + MOST_READ,
+                row -> new Copy(row.text("type"), WireProperties.read(row.bytes("properties")).getMessageId()),
+                values);
+        // A message has two rows after a crash, and from its return until the broker's confirmation deletes the first.
+        Map<String, Long> counts = copies.size() < MOST_READ
+                ? copies.stream().distinct().collect(Collectors.groupingBy(Copy::type, Collectors.counting()))
+                : Sql.select(
+                                database,
+                                "select type, count(*) as messages " + POSTPONED + "group by type",
+                                row -> Map.entry(row.text("type"), row.number("messages")),
+                                values)
+                        .stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return Map.of(service.queue(), counts);
     }
 

@@ -27,6 +27,12 @@ class CauseGroupTest {
     }
 
     @Test
+    void the_version_of_the_groups_own_type_stays() {
+        assertThat(CauseGroup.label("job.v1 with id 17 is no job.v12", "job.v1"))
+                .isEqualTo("job.v1 with id … is no job.…");
+    }
+
+    @Test
     void an_exception_that_has_moved_stays_in_the_group_that_earlier_releases_stored() {
         String stored = "cannot be handled: dev.warren.messaging.batch.BatchTooLargeException: too large";
         String current = "cannot be handled: " + BatchTooLargeException.class.getName() + ": too large";
