@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +52,7 @@ class AddressesIT {
     private final Map<UUID, Address> stored = new ConcurrentHashMap<>();
     private final Set<UserId> erased = ConcurrentHashMap.newKeySet();
     private final Set<UUID> refunded = ConcurrentHashMap.newKeySet();
+    private final Set<PaymentHolds.Unassigned> unassigned = ConcurrentHashMap.newKeySet();
 
     @AutoClose
     private final RunningOrderService shop = RunningOrderService.start(0, Map.of());
@@ -63,7 +65,10 @@ class AddressesIT {
 
     @AutoClose
     private final Somebody payments = shop.somebodyAnswersHolds(asked -> new PaymentHolds.Found(
-            asked.orderIds().stream().filter(refunded::contains).toList(), List.of()));
+            asked.orderIds().stream().filter(refunded::contains).toList(),
+            List.of(),
+            List.copyOf(unassigned),
+            List.of()));
 
     private UserId user;
     private String customer;
@@ -219,6 +224,11 @@ class AddressesIT {
         confirm(place());
 
         assertThat(unfinishedOrders()).containsExactly(UUID.fromString(id(toShip)));
+
+        unassigned.add(new PaymentHolds.Unassigned(UUID.fromString(id(toShip)), Money.parse("EUR 64.40")));
+        fulfill(toShip, OPERATOR).problem(409, "SHIPPING_HOLD");
+        assertThat(unfinishedOrders()).as("an operator can still ship it").hasSize(1);
+        unassigned.clear();
 
         fulfill(toShip, OPERATOR).json(202);
         assertThat(unfinishedOrders()).isEmpty();
