@@ -88,7 +88,8 @@ class OrderListsController {
      * Punctuation can be left out, and so can accents if the database uses UTF-8. A name with more than 200 matching
      * users finds only those with exactly that name, and returns 400 if they are none or still too many. A part of an
      * order id needs four characters, or six if all are digits. Amounts and dates look like {@code 64.40}, {@code 64,40
-     * EUR}, {@code 2026-12-24}, {@code 24.12.2026} or {@code Dec 24, 2026}. A reference may follow a {@code #}. Its
+     * EUR}, {@code 2026-12-24}, {@code 24.12.2026} or {@code Dec 24, 2026}. A reference may follow a {@code #}.
+     * Without an exact match, it may have another case, or be the last four or more characters. Its
      * matches come last, and only if the first page has room, so use the parameter {@code reference} to get them all.
      *
      * <p>A search by name or email address needs user-service, and one by a payment's id or reference needs
