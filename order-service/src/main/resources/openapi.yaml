@@ -1014,7 +1014,7 @@ paths:
         Resends an email to the user's current address. The copy is recorded as a new notification. If the caller has already resent this email with the same `Idempotency-Key`, nothing is sent.
 
         The original must be sent or have failed. Each request queues another copy, even while an earlier copy is
-        being sent. A copy of a confirmation shows the delivery address at the time of the confirmation.
+        being sent. A copy of a confirmation shows no delivery address, because that may have changed.
       operationId: resendMail
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -1152,7 +1152,8 @@ paths:
         Punctuation can be left out, and so can accents if the database uses UTF-8. A name with more than 200 matching
         users finds only those with exactly that name, and returns 400 if they are none or still too many. A part of an
         order id needs four characters, or six if all are digits. Amounts and dates look like `64.40`, `64,40
-        EUR`, `2026-12-24`, `24.12.2026` or `Dec 24, 2026`. A reference may follow a `#`. Its
+        EUR`, `2026-12-24`, `24.12.2026` or `Dec 24, 2026`. A reference may follow a `#`.
+        Without an exact match, it may have another case, or be the last four or more characters. Its
         matches come last, and only if the first page has room, so use the parameter `reference` to get them all.
 
         A search by name or email address needs user-service, and one by a payment's id or reference needs
@@ -1630,7 +1631,7 @@ paths:
     get:
       summary: Returns the delivery address of an order.
       description: |-
-        Returns the delivery address of an order. The warehouse's role gets only that of a confirmed order.
+        Returns the delivery address of an order. The warehouse's role gets only that of an order to ship.
 
         The response is 503 while user-service, which stores the addresses, is unavailable. If a restore has lost the
         address, the response is 410 as after an erasure, and the address can be entered again.
@@ -1690,17 +1691,18 @@ paths:
     put:
       summary: "Replaces the delivery address of an order, or adds one, until the first shipment."
       description: |-
-        Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the order's `deliveryCountry`, so an order with `ZZ` cannot get one. Repeating the request has no further effect.
+        Replaces the delivery address of an order, or adds one, until the first shipment. The country must stay the order's `deliveryCountry`, so an order with `ZZ` cannot get one. Repeating the request has no further effect. A customer cannot change the region or the postal code of an order that the shop's backend placed, because its tax may depend on them.
 
         A change publishes `order.address-changed.v1`, raises the order's `version` and sends no email.
       operationId: changeDeliveryAddress
       parameters:
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AddressRequest"
+              $ref: "#/components/schemas/AddressChange"
         required: true
       responses:
         "202":
@@ -1720,7 +1722,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order has a shipment or no country, or is fulfilled or cancelled."
+          description: "The order has another version (`ORDER_CHANGED`), a shipment or no country, or is fulfilled or cancelled."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -1794,18 +1802,28 @@ paths:
         - Orders
   /orders/{id}/cancel:
     post:
-      summary: Cancels a whole order.
+      summary: "Cancels a whole order, and refunds all that remains of its payment."
       description: |-
-        Cancels a whole order. Repeating the request has no further effect. A customer can cancel a confirmed order only until its `cancellableUntil`, and support and operators at any time.
+        Cancels a whole order, and refunds all that remains of its payment. Repeating the request has no further effect. A customer can cancel a confirmed order only until its `cancellableUntil`.
 
-        The cancellation refunds all that remains of the payment, also for shipped units. The order keeps its
+        The request is refused if it would refund a shipped unit that has not come back, or what a return has
+        withheld, unless an operator asks for that. To cancel only the open units, enter a return. The order keeps its
         shipments, its returns and its `fulfilledAt`, and shipped units do not go back into stock.
       operationId: cancelOrder
       parameters:
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CancellationController.Cancellation"
       responses:
         "202":
           description: The order is cancelled. Its credit is released and any payment is refunded asynchronously.
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
           content:
             application/json:
               schema:
@@ -1821,11 +1839,21 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: The customer can no longer cancel the order.
+          description: "The order has another version (`ORDER_CHANGED`), shipped units (`UNITS_SHIPPED`) or a return that withheld money (`REFUND_WITHHELD`), or the customer can no longer cancel it."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "431":
@@ -1900,15 +1928,18 @@ paths:
     post:
       summary: "Ships a confirmed order or some of its units, which ends the customer's right to cancel it."
       description: |-
-        Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods only after this request has succeeded. With any field, it records a shipment, and the customer gets an email. Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs an idempotency key. Repeating a request has no further effect.
+        Ships a confirmed order or some of its units, which ends the customer's right to cancel it. Hand over the goods only after this request has succeeded. With any field, it records a shipment, and the customer gets an email. Without a body, or with an empty object, it ships all open units and sends no email. A request with items needs an idempotency key.
 
-        A key belongs to one order, and never expires. A request with another key is never a repetition. Without a
-        key, a request that equals the last one returns 202 as long as the order is confirmed. An order can have 50
-        shipments, and a request without a body still ships the rest after that. While payment-service is unavailable, a
-        paid order cannot be shipped, and the response is 503.
+        Only its key makes a request a repetition, which has no further effect. A key belongs to one order, and never
+        expires. A request without a body, a key or a version can also be repeated. To state a version without recording
+        a shipment, use `If-Match`.
+
+        An order can have 50 shipments, and a request without a body still ships the rest after that. While
+        payment-service is unavailable, a paid order cannot be shipped, and the response is 503.
       operationId: fulfillOrder
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -1936,7 +1967,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer open units (`TOO_MANY_UNITS`), its payment has gone back or is disputed (`SHIPPING_HOLD`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          description: "The order is not confirmed, is fulfilled already, has another version (`ORDER_CHANGED`), needs a version (`VERSION_REQUIRED`) or has fewer open units (`TOO_MANY_UNITS`), its payment has gone back or is disputed (`SHIPPING_HOLD`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2028,8 +2065,12 @@ paths:
         named, because it is refunded with the lines that it covers. An amount that the provider cannot represent is
         carried over to the next return, so returning every line refunds exactly the total.
 
-        A key belongs to one order, and never expires. An order can have 50 returns. If nothing was shipped, its last
-        open unit cannot be cancelled in this way: cancel the order instead.
+        A key belongs to one order, and never expires. After 50 returns, each further one must take all remaining
+        units of its lines. If nothing was shipped or withheld, the last open unit cannot be cancelled in this way: cancel
+        the order instead.
+
+        Support can only cancel open units of goods, and cannot set `refund`. While payment-service is
+        unavailable, a paid order can have no return, and the response is 503.
       operationId: returnItems
       parameters:
         - name: Idempotency-Key
@@ -2041,6 +2082,7 @@ paths:
             examples:
               - cart-4711
           required: true
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -2069,7 +2111,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units (`TOO_MANY_UNITS`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2098,6 +2146,67 @@ paths:
           $ref: "#/components/responses/GatewayTimeout"
       security:
         - bearer:
+            - warren-support
+        - bearer:
+            - operator
+      tags:
+        - Orders
+  /orders/{id}/returns/preview:
+    post:
+      summary: "Calculates what a return would refund, and changes nothing."
+      description: "Calculates what a return would refund, and changes nothing. It is 503 while payment-service is unavailable."
+      operationId: previewReturn
+      parameters:
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReturnsController.PlannedReturn"
+        required: true
+      responses:
+        "200":
+          description: The amounts.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReturnsController.ReturnPreview"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "The order is not confirmed, or has fewer such units (`TOO_MANY_UNITS`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - warren-support
+        - bearer:
             - operator
       tags:
         - Orders
@@ -2110,6 +2219,7 @@ paths:
         A change publishes `order.shipment-corrected.v1`. The units of a shipment cannot be changed.
       operationId: correctShipment
       parameters:
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
         - name: number
           in: path
@@ -2144,7 +2254,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: A service must be upgraded first (`CONSUMER_OUTDATED`).
+          description: "The order has another version (`ORDER_CHANGED`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2181,7 +2297,7 @@ paths:
         - $ref: "#/components/parameters/orderId"
         - name: needsSomebody
           in: query
-          description: "only payments that need an operator: UNRESOLVED, REFUND_FAILED or DISPUTED. Ignored if `orderId` is given"
+          description: "only payments that need an operator: they are UNRESOLVED or DISPUTED, or their `owed` is not empty. Ignored if `orderId` is given"
           schema:
             type: boolean
             default: false
@@ -2247,23 +2363,28 @@ paths:
     get:
       summary: "Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate."
       description: |-
-        Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file is streamed. If the export fails after it has begun, the connection is closed before the response is complete.
+        Exports the sales, refunds and chargebacks of a period as CSV, with one line for each tax rate. The file has every movement that was stored before the request. From an hour after the period's end, it never changes, except for what a restore has lost. It is streamed. If the export fails after it has begun, the connection is closed before the response is complete.
 
         The columns are `type`, `time`, `order_id`, `reference`, `country`,
         `payment_id`, `provider_reference`, `status`, `currency`, `tax_rate`, `net`,
         `tax` and `gross`. `provider_reference` is the provider's id of the payment, refund or dispute.
-        An order that a restore has lost has no reference, country or tax. The export needs order-service.
+        An order that a restore has lost has no reference, country or tax, and a lost payment has no `payment_id`.
+        Payments of Stripe's other mode are left out.
 
-        Sales come first, then refunds and repayments, and then chargebacks, each oldest first. A `sale` is
-        `CAPTURED`, even if its order was cancelled, and has the time at which the shop learned of the payment. A
-        `refund` is `PENDING` or `SUCCEEDED`, and has the time at which the shop requested it or
-        learned of it. A `repayment` is `REPAID`, and has the time at which the shop first requested the
-        refund, or recorded it. A `chargeback` is `LOST`, and has the time at which the shop learned that. It
-        leaves the file if the bank reverses its decision.
+        Sales come first, then refunds and repayments, then chargebacks, and then reversals, each oldest first. A line
+        has the time at which the shop learned of the movement, and the status that it had then. A `sale` is
+        `CAPTURED`, even if its order was cancelled. A `refund` is `PENDING` or `SUCCEEDED`, and
+        is not listed again when it succeeds. A `repayment` is `REPAID`, and a `chargeback` is
+        `LOST`. A `reversal` undoes the line with the same `provider_reference`. It is `FAILED`
+        or `CANCELLED` for a refund. It is `REVERSED` for a chargeback, and for the lines of a lost order
+        whose payment a repeated checkout has adopted.
 
-        Refunds without a date are left out. Times are approximate for payments that were adopted after a restore, and
-        for payments and chargebacks from before the shop recorded such times. Near midnight, the provider can show
-        another day.
+        A movement that a restore has lost returns with Stripe's time, if Stripe still has its event, which it keeps
+        for 30 days. Refunds without a date are left out, and times are approximate for payments and chargebacks from
+        before the shop recorded such times. Near midnight, the provider can show another day.
+
+        The response is 503 with `Retry-After` while the instance runs four other exports, while the ledger is
+        still being filled for the period after an upgrade or a restore, or while new entries wait for order-service.
 
         A reference that a spreadsheet would turn into a formula, a date or another number gets an apostrophe in
         front, as does one that begins with an apostrophe. So does a formula after a semicolon or a vertical bar. Amounts
@@ -2453,6 +2574,79 @@ paths:
             - warren-reader
       tags:
         - Payments
+  /payments/{id}/decisions:
+    post:
+      summary: "Settles money that the payment owes, but that may have gone back already in another way."
+      description: "Settles money that the payment owes, but that may have gone back already in another way. The refund is sent, and the rest of the item is no longer owed. A refund of zero closes the item without paying."
+      operationId: decideOnOwedMoney
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentController.NewDecision"
+        required: true
+      responses:
+        "202":
+          description: "The decision is recorded, and its refund will be requested."
+          headers:
+            Idempotent-Replayed:
+              $ref: "#/components/headers/Idempotent-Replayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaymentSummary"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "406":
+          $ref: "#/components/responses/NotAcceptable"
+        "409":
+          description: "The item needs no decision now, the refund exceeds it, or the payment has another version (`PAYMENT_CHANGED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The payment has another version than `If-Match` names.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        "431":
+          $ref: "#/components/responses/HeadersTooLarge"
+        "500":
+          $ref: "#/components/responses/Internal"
+        "502":
+          $ref: "#/components/responses/BadGateway"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+        "504":
+          $ref: "#/components/responses/GatewayTimeout"
+      security:
+        - bearer:
+            - operator
+      tags:
+        - Payments
   /payments/{id}/method:
     put:
       summary: "Tries another payment method after one failed, or instead of completing an authentication."
@@ -2514,8 +2708,8 @@ paths:
         - Payments
   /payments/{id}/refunds:
     post:
-      summary: Refunds all or part of a payment.
-      description: "Refunds all or part of a payment. Requests with the same idempotency key create at most one refund. The order is not cancelled, but it cannot be fulfilled while nothing remains of its payment. The key of a partial refund cannot be used again without its amount. While the payment is UNRESOLVED, even a repeated request returns 409. Once a payment has 50 refunds of any status, only returns and the order's cancellation refund more."
+      summary: Refunds all or part of a payment without naming units.
+      description: "Refunds all or part of a payment without naming units. Requests with the same idempotency key create at most one refund. The order is not cancelled, but it is held while such refunds cover its open units, and each later return must state its refund. The key of a partial refund cannot be used again without its amount. Once a payment has 50 refunds besides those of returns, this request can only refund all that remains."
       operationId: refundPayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -2547,7 +2741,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The amount exceeds what remains, the payment cannot be refunded in its current status (for example, it is disputed), the idempotency key was used for a different amount, or another amount remains than `expectedRemaining` (`PAYMENT_CHANGED`)."
+          description: "The amount exceeds what remains, the payment cannot be refunded in its current status (for example, it is disputed), the idempotency key was used for a different amount, or the payment has another version or remaining amount than expected (`PAYMENT_CHANGED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The payment has another version than `If-Match` names.
           content:
             application/problem+json:
               schema:
@@ -2582,10 +2782,16 @@ paths:
   /payments/{id}/repaid:
     post:
       summary: "Records that the customer received the money of the failed refunds another way, such as by bank transfer."
-      description: "Records that the customer received the money of the failed refunds another way, such as by bank transfer. This also applies to the refund of a cancelled order that the shop cancelled at the provider. No money moves."
+      description: "Records that the customer received the money of the failed refunds another way, such as by bank transfer. This also applies to what a cancelled order is owed, if that has the action `REPAID`. No money moves."
       operationId: recordRepayment
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          '*/*':
+            schema:
+              $ref: "#/components/schemas/PaymentController.PaymentVersion"
       responses:
         "202":
           description: The repayment is recorded.
@@ -2604,7 +2810,23 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: The payment owes the customer no failed or cancelled refund.
+          description: "The payment owes the customer no failed or cancelled refund, or has another version (`PAYMENT_CHANGED`). The request needs a version if the payment has owed several refunds or amounts (`VERSION_REQUIRED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The payment has another version than `If-Match` names.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
           content:
             application/problem+json:
               schema:
@@ -2629,10 +2851,16 @@ paths:
   /payments/{id}/retry:
     post:
       summary: Retries a payment that is UNRESOLVED or REFUND_FAILED.
-      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. With Stripe, a refund is sent only if Stripe does not have it. Stripe replays a 500 for 24 hours, so wait that long after the first one, which the log shows as `outcome unknown`. If the reason is EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout if nothing remains of that payment. For REFUND_FAILED, one new refund replaces all failed ones. If a dispute prevents it, it fails too, so retry once the dispute is won."
+      description: "Retries a payment that is UNRESOLVED or REFUND_FAILED. For an UNRESOLVED payment, the call to the provider is repeated with the same idempotency key. First check in the provider's records that the key has not expired or that the call was never carried out; otherwise the customer may be charged or refunded twice. With Stripe, a refund is sent only if Stripe does not have it. Stripe replays a 500 for 24 hours, so wait that long after the first one, which the log shows as `outcome unknown`. If the reason is EARLIER_PAYMENT_RETURNED or EARLIER_PAYMENT_MISMATCH, the retry accepts the earlier payment with its refunds, or charges a repeated checkout if nothing remains of that payment. For REFUND_FAILED, one new refund replaces all failed ones. If a dispute prevents it, it fails too, so retry once the dispute is won. Stripe cannot refund some payments, such as a Boleto or a SEPA debit after 180 days. Pay those another way, and record that with `repaid`."
       operationId: retryPayment
       parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/id"
+      requestBody:
+        content:
+          '*/*':
+            schema:
+              $ref: "#/components/schemas/PaymentController.PaymentVersion"
       responses:
         "202":
           description: The retry is accepted. Poll the URL in the Location header for the result.
@@ -2650,7 +2878,23 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: The payment is not UNRESOLVED or REFUND_FAILED.
+          description: "The payment is not UNRESOLVED and has no failed refund, or has another version (`PAYMENT_CHANGED`). The retry needs a version if other money has gone back that may have paid for the failed refund (`VERSION_REQUIRED`)."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "412":
+          description: The payment has another version than `If-Match` names.
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          description: The idempotency key was already used for a different request.
           content:
             application/problem+json:
               schema:
@@ -2724,9 +2968,9 @@ paths:
       tags:
         - Prices
     post:
-      summary: Replaces all prices of the SKUs in the request.
+      summary: Sets the prices of the SKUs in the request.
       description: |-
-        Replaces all prices of the SKUs in the request. Other SKUs and existing orders do not change.
+        Sets the prices of the SKUs in the request. Other SKUs and existing orders do not change.
 
         A price without a name or a tax rate inherits it from the SKU's stored prices in the same currency, preferring
         those of the same period. In a new currency, it inherits only the name. To remove a name or a rate, delete the
@@ -2753,7 +2997,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "Validity periods overlap, one does not end after it starts, or a price has no tax rate and replaces prices with different ones. No price was changed."
+          description: "`PRICES_MISSING`: a stored price would be removed, so send `missing`. `TAX_RATE_REQUIRED`: a price has no tax rate, although others in its currency have one. `CONFLICT`: validity periods overlap, one does not end after it starts, or a price has no tax rate and replaces prices with different ones. No price was changed."
           content:
             application/problem+json:
               schema:
@@ -3482,11 +3726,16 @@ paths:
         - Users
     delete:
       summary: Erases a user's personal data in all services.
-      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. Customers cannot erase themselves while an order, a delivery, a refund or a dispute is open, and get 503 if that cannot be checked. Credit that is reserved during the check gives 409 too. Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero returns 400. Other open orders complete, but their notifications fail."
+      description: "Erases a user's personal data in all services. The account remains without personal data. Repeating the request has no further effect. It is refused while an order, a delivery, a refund or a dispute is open, and returns 503 if that cannot be checked. Afterwards, the user and the addresses of their orders return 410, and their list of orders returns 404. An order whose credit is not yet reserved is cancelled with UNKNOWN_USER. A new order with an address or a total of zero returns 400."
       operationId: eraseUser
       parameters:
         - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
+        - name: force
+          in: query
+          description: "for operators: erases the user although something is open. Open orders then continue without an address, and their notifications fail"
+          schema:
+            type: boolean
       responses:
         "202":
           description: The data is erased in user-service. The other services erase their copies when they consume the event.
@@ -3501,7 +3750,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The caller is the customer, and has an open order, refund or dispute."
+          description: "The user has an open order, refund or dispute, or an order was placed or changed just now."
           content:
             application/problem+json:
               schema:
@@ -3738,7 +3987,7 @@ paths:
       description: |-
         Returns the shop's data about a customer. If a service is unavailable, the response is 503 and never a part.
 
-        An instance builds one export at a time. Another request waits for up to 10 seconds, and then gets 503.
+        An instance builds one export at a time. Another request waits for up to 5 seconds, and then gets 503.
       operationId: exportUser
       parameters:
         - $ref: "#/components/parameters/id"
@@ -4185,6 +4434,73 @@ components:
           postalCode: "10969"
           city: Berlin
           country: DE
+    AddressChange:
+      required:
+        - city
+        - country
+        - line1
+        - name
+      type: object
+      properties:
+        name:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the name of the recipient
+          minLength: 1
+          maxLength: 200
+        company:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        line1:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the street and number
+          minLength: 1
+          maxLength: 200
+        line2:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        postalCode:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        city:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        region:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          description: the state or province
+          minLength: 1
+          maxLength: 200
+        country:
+          pattern: ^(AD|AE|AF|AG|AI|AL|AM|AO|AQ|AR|AS|AT|AU|AW|AX|AZ|BA|BB|BD|BE|BF|BG|BH|BI|BJ|BL|BM|BN|BO|BQ|BR|BS|BT|BV|BW|BY|BZ|CA|CC|CD|CF|CG|CH|CI|CK|CL|CM|CN|CO|CR|CU|CV|CW|CX|CY|CZ|DE|DJ|DK|DM|DO|DZ|EC|EE|EG|EH|ER|ES|ET|FI|FJ|FK|FM|FO|FR|GA|GB|GD|GE|GF|GG|GH|GI|GL|GM|GN|GP|GQ|GR|GS|GT|GU|GW|GY|HK|HM|HN|HR|HT|HU|ID|IE|IL|IM|IN|IO|IQ|IR|IS|IT|JE|JM|JO|JP|KE|KG|KH|KI|KM|KN|KP|KR|KW|KY|KZ|LA|LB|LC|LI|LK|LR|LS|LT|LU|LV|LY|MA|MC|MD|ME|MF|MG|MH|MK|ML|MM|MN|MO|MP|MQ|MR|MS|MT|MU|MV|MW|MX|MY|MZ|NA|NC|NE|NF|NG|NI|NL|NO|NP|NR|NU|NZ|OM|PA|PE|PF|PG|PH|PK|PL|PM|PN|PR|PS|PT|PW|PY|QA|RE|RO|RS|RU|RW|SA|SB|SC|SD|SE|SG|SH|SI|SJ|SK|SL|SM|SN|SO|SR|SS|ST|SV|SX|SY|SZ|TC|TD|TF|TG|TH|TJ|TK|TL|TM|TN|TO|TR|TT|TV|TW|TZ|UA|UG|UM|US|UY|UZ|VA|VC|VE|VG|VI|VN|VU|WF|WS|XK|YE|YT|ZA|ZM|ZW)$
+          type: string
+          description: an ISO 3166-1 alpha-2 code
+        phone:
+          pattern: "^(?:[^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\xa0][^\\x00-\\x1f\\x7f-\\x9f]*)$"
+          type: string
+          minLength: 1
+          maxLength: 200
+        expectedVersion:
+          type: integer
+          description: the `version` that the order must have
+          format: int64
+      description: The new delivery address of an order. Each text has 1 to 200 characters.
+      additionalProperties: false
+      examples:
+        - name: Ada Lovelace
+          line1: Lindenstraße 12
+          postalCode: "10969"
+          city: Berlin
+          country: DE
     AddressRequest:
       required:
         - city
@@ -4318,6 +4634,23 @@ components:
         at:
           type: string
           format: date-time
+    CancellationController.Cancellation:
+      type: object
+      properties:
+        expectedVersion:
+          type: integer
+          description: the `version` that the order must have
+          format: int64
+        refundShipped:
+          type: boolean
+          description: "true to refund the shipped units that have not come back, too; only for operators"
+        refundWithheld:
+          type: boolean
+          description: "true to refund what the order's returns have withheld, too; only for operators"
+      description: A cancellation.
+      additionalProperties: false
+      examples:
+        - expectedVersion: 3
     CancellationReason:
       type: string
       enum:
@@ -4538,6 +4871,15 @@ components:
               actionType: null
               clientSecret: null
               capturedAt: "2026-01-31T12:00:00.163Z"
+              version: 2
+              remaining:
+                amount: "64.40"
+                currency: EUR
+              unassigned:
+                amount: "0.00"
+                currency: EUR
+              owed: []
+              mode: TEST
           notifications: []
     DeadLetter.Status:
       type: string
@@ -4795,6 +5137,7 @@ components:
         - outcome
         - status
         - readAt
+        - refundable
       type: object
       properties:
         reference:
@@ -4820,7 +5163,10 @@ components:
             - "null"
           description: when the dispute was last read from the provider; null if that is unknown
           format: date-time
-      description: A dispute (chargeback) that the customer opened with their bank.
+        refundable:
+          type: boolean
+          description: "whether the provider still accepts refunds of the payment, as it does during an inquiry"
+      description: A chargeback or an inquiry that the customer opened with their bank.
     EventPage:
       type: object
       description: "A page of events, oldest first."
@@ -5036,6 +5382,12 @@ components:
       examples:
         - configuredLevel: NOT_SPECIFIED
           effectiveLevel: INFO
+    Mode:
+      type: string
+      description: Whether a payment moved real money. Stripe's sandbox and the simulated provider are `TEST`.
+      enum:
+        - LIVE
+        - TEST
     Money:
       type: object
       description: "An amount in a currency, such as 12.50 EUR."
@@ -5259,6 +5611,9 @@ components:
         traceId:
           type: string
           description: "the trace id, 32 hexadecimal digits"
+        author:
+          type: string
+          description: "who changed the address, shipped, corrected a shipment or entered a return; returned only to support and operators"
       description: An event in an order's timeline.
       examples:
         - id: 019b2f51-091f-7c3e-a5d0-1b2c3d4e5f60
@@ -5317,9 +5672,9 @@ components:
           type: string
           description: "your own cart or order number. It need not be unique, and it must not contain personal data"
         locale:
-          pattern: "^(?:[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?)$"
+          pattern: "^(?:[A-Za-z]{2,3}([-_][A-Za-z]{4})?([-_]([A-Za-z]{2}|[0-9]{3}))?)$"
           type: string
-          description: "the customer's language for emails, such as `de` or `de-DE`; the shop's if omitted"
+          description: "the customer's language for emails, such as `de` or `de-DE`, in any case and also with underscores; the shop's if omitted"
         deliveryAddress:
           $ref: "#/components/schemas/AddressRequest"
         charges:
@@ -5462,7 +5817,7 @@ components:
       properties:
         version:
           type: integer
-          description: rises with each event of the order. Send it as `expectedVersion` with a shipment or a return
+          description: rises with each event of the order. Send it as `expectedVersion` with every change
           format: int64
         id:
           type: string
@@ -5532,7 +5887,7 @@ components:
           format: date-time
         cancellableUntil:
           type: string
-          description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, has a shipment or is fulfilled, or if the shop has no cancellation window"
+          description: "the time until which the customer can cancel the confirmed order; omitted if the order is not confirmed, has a shipment, is fulfilled or has a return that withheld money, or if the shop has no cancellation window"
           format: date-time
         shippingHold:
           $ref: "#/components/schemas/ShippingHold"
@@ -5614,6 +5969,49 @@ components:
           placedAt: "2026-01-31T12:00:00.123Z"
           updatedAt: "2026-01-31T12:00:00.123Z"
           fulfilledAt: null
+    Owed:
+      required:
+        - id
+        - amount
+        - cause
+        - actions
+      type: object
+      properties:
+        id:
+          type: string
+          description: "`return-NUMBER`, `cancellation`, or the key of a refund"
+        amount:
+          $ref: "#/components/schemas/Money"
+        cause:
+          $ref: "#/components/schemas/Owed.OwedCause"
+        actions:
+          type: array
+          description: what an operator can do about it now; empty while it waits for something else
+          items:
+            $ref: "#/components/schemas/Owed.OwedAction"
+      description: "Money that the shop owes the customer, and that is not on its way."
+    Owed.OwedAction:
+      type: string
+      description: "A request to the payment: POST to `retry`, `repaid`, `refunds` or `decisions`."
+      enum:
+        - RETRY
+        - REPAID
+        - REFUND
+        - DECIDE
+    Owed.OwedCause:
+      type: string
+      description: "Why money is not paid. REFUND_FAILED: its refund failed. REFUND_UNKNOWN: the payment is UNRESOLVED. BALANCE_TOO_LOW: the provider waits for funds. DISPUTE: it waits for a dispute. EARLIER_REFUND: it waits for a refund that failed or is unknown. UNASSIGNED_MONEY: money without units went back after its return was entered. REFUND_WITHDRAWN: a dispute or another refund overtook its refund. REFUND_CANCELLED: its refund was cancelled at the provider. EARLIER_RELEASE: an earlier release of Warren held it back, so it may have been paid by hand. CLOSED_EARLIER: an operator closed it without paying, and the order was cancelled afterwards."
+      enum:
+        - REFUND_FAILED
+        - REFUND_UNKNOWN
+        - BALANCE_TOO_LOW
+        - DISPUTE
+        - EARLIER_REFUND
+        - UNASSIGNED_MONEY
+        - REFUND_WITHDRAWN
+        - REFUND_CANCELLED
+        - EARLIER_RELEASE
+        - CLOSED_EARLIER
     Page_ApprovalsController.Approver_:
       required:
         - items
@@ -5835,6 +6233,15 @@ components:
               actionType: null
               clientSecret: null
               capturedAt: "2026-01-31T12:00:00.163Z"
+              version: 2
+              remaining:
+                amount: "64.40"
+                currency: EUR
+              unassigned:
+                amount: "0.00"
+                currency: EUR
+              owed: []
+              mode: TEST
           nextCursor: null
     Page_Price_:
       required:
@@ -6028,6 +6435,29 @@ components:
               step: start the service with ./warren up
               resendHelps: false
           nextCursor: null
+    PaymentController.NewDecision:
+      required:
+        - owed
+        - refund
+      type: object
+      properties:
+        owed:
+          pattern: "^(?:[A-Za-z0-9_-]{1,128})$"
+          type: string
+          description: the `id` of an item of the payment's `owed` that has the action `DECIDE`
+        refund:
+          $ref: "#/components/schemas/Money"
+        expectedVersion:
+          type: integer
+          description: the payment's `version` as you read it; required unless you send `If-Match`
+          format: int64
+      additionalProperties: false
+      examples:
+        - owed: return-1
+          refund:
+            amount: "2.50"
+            currency: EUR
+          expectedVersion: 5
     PaymentController.NewRefund:
       type: object
       properties:
@@ -6035,14 +6465,16 @@ components:
           $ref: "#/components/schemas/Money"
         expectedRemaining:
           $ref: "#/components/schemas/Money"
+        expectedVersion:
+          type: integer
+          description: "the payment's `version` as you read it. If it has another one, nothing is refunded"
+          format: int64
       additionalProperties: false
       examples:
         - amount:
             amount: "12.50"
             currency: EUR
-          expectedRemaining:
-            amount: "64.40"
-            currency: EUR
+          expectedVersion: 2
     PaymentController.OtherMethod:
       required:
         - paymentMethod
@@ -6055,9 +6487,19 @@ components:
       additionalProperties: false
       examples:
         - paymentMethod: pm_card_visa
+    PaymentController.PaymentVersion:
+      type: object
+      properties:
+        expectedVersion:
+          type: integer
+          description: "the payment's `version` as you read it. If it has another one, nothing changes"
+          format: int64
+      additionalProperties: false
+      examples:
+        - expectedVersion: 5
     PaymentStatus:
       type: string
-      description: "The status of a payment. It begins as CAPTURING, can wait for the customer (AWAITING_CUSTOMER) or a bank (SETTLING), and becomes CAPTURED or DECLINED. It stays SETTLING until the bank responds, even if its order is cancelled. A captured payment shows the first of these that applies: DISPUTED, REFUND_FAILED, REFUNDING (the provider has not answered), REFUND_PENDING (the bank has not), and REFUNDED if nothing remains. An UNRESOLVED payment needs an operator. TOMBSTONE marks an order that was cancelled before it requested a payment."
+      description: "The status of a payment. It begins as CAPTURING, can wait for the customer (AWAITING_CUSTOMER) or a bank (SETTLING), and becomes CAPTURED or DECLINED. It stays SETTLING until the bank responds, even if its order is cancelled. A captured payment shows the first of these that applies: DISPUTED (also for an inquiry), REFUND_FAILED, REFUNDING (the provider has not answered), REFUND_PENDING (the bank has not), and REFUNDED if nothing remains. An UNRESOLVED payment needs an operator. TOMBSTONE marks an order that was cancelled before it requested a payment."
       enum:
         - TOMBSTONE
         - CAPTURING
@@ -6101,6 +6543,11 @@ components:
         - declineReason
         - actionType
         - clientSecret
+        - version
+        - remaining
+        - unassigned
+        - owed
+        - mode
       type: object
       properties:
         id:
@@ -6182,6 +6629,23 @@ components:
           type: string
           description: when the shop learned that the customer had paid; omitted if the payment was never captured
           format: date-time
+        version:
+          type: integer
+          description: rises with each change of the payment. Send it as `expectedVersion` with a command
+          format: int64
+        remaining:
+          $ref: "#/components/schemas/Money"
+        unassigned:
+          $ref: "#/components/schemas/Money"
+        owed:
+          type: array
+          description: what the shop owes the customer and is not on its way
+          items:
+            $ref: "#/components/schemas/Owed"
+        mode:
+          oneOf:
+            - $ref: "#/components/schemas/Mode"
+            - type: "null"
       description: The payment for an order.
       examples:
         - id: 019b2f51-0a1e-7b41-8f02-5d7c9e3a1b64
@@ -6205,6 +6669,15 @@ components:
           actionType: null
           clientSecret: null
           capturedAt: "2026-01-31T12:00:00.163Z"
+          version: 2
+          remaining:
+            amount: "64.40"
+            currency: EUR
+          unassigned:
+            amount: "0.00"
+            currency: EUR
+          owed: []
+          mode: TEST
     Price:
       required:
         - sku
@@ -6284,6 +6757,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PriceController.NewPrice"
+        missing:
+          pattern: ^(?:keep|remove)$
+          type: string
+          description: whether to `keep` or `remove` the stored prices of these SKUs in the currencies and periods that the request lacks. It is required if there are such prices
+          enum:
+            - keep
+            - remove
       additionalProperties: false
       examples:
         - prices:
@@ -6408,6 +6888,7 @@ components:
         - amount
         - status
         - reference
+        - repaidBy
       type: object
       properties:
         key:
@@ -6425,10 +6906,15 @@ components:
         requestedBy:
           type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
+        repaidBy:
+          type:
+            - string
+            - "null"
+          description: the operator who recorded that it was paid another way; returned like `requestedBy`
       description: A refund of all or part of a payment.
     Refund.RefundStatus:
       type: string
-      description: "The status of a refund. It never returns to an earlier value, but a SUCCEEDED refund can still become FAILED, or CANCELLED if the shop cancels it at the provider. A WITHDRAWN refund was not sent, because the provider showed a dispute or too little left to refund. A FAILED refund becomes REPLACED when another refund takes its place, or REPAID when an operator records that the customer received the money another way."
+      description: "The status of a refund. It never returns to an earlier value, but a SUCCEEDED refund can still become FAILED, or CANCELLED if the shop cancels it at the provider. A WITHDRAWN refund was not sent, because the provider showed a dispute, or other money that had gone back. A FAILED refund becomes REPLACED when another refund or an operator's decision takes its place, or REPAID when an operator records that the customer received the money another way."
       enum:
         - ASKED
         - PENDING
@@ -6449,6 +6935,7 @@ components:
         - idempotencyKey
         - createdAt
         - updatedAt
+        - repaidBy
       type: object
       properties:
         key:
@@ -6491,6 +6978,11 @@ components:
         requestedBy:
           type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
+        repaidBy:
+          type:
+            - string
+            - "null"
+          description: the operator who recorded that it was paid another way; returned like `requestedBy`
       description: A refund with its order and its times.
       examples:
         - key: refund-019b2f51-08c4-7e5a-b7d3-6c1f2a9e4b80-5b0c8d1e-2f3a-3b4c-8d5e-6f7a8b9c0d1e
@@ -6578,6 +7070,7 @@ components:
         - returnedAt
         - items
         - restock
+        - worth
         - refund
       type: object
       properties:
@@ -6595,11 +7088,13 @@ components:
         restock:
           type: boolean
           description: whether the units went back into stock
+        worth:
+          $ref: "#/components/schemas/Money"
         refund:
           $ref: "#/components/schemas/Money"
         requestedBy:
           type: string
-          description: the operator who entered it; returned only to support and operators
+          description: the member of staff who entered it; returned only to support and operators
       description: "A return, or a cancellation of single units."
     ReturnedUnits:
       required:
@@ -6623,7 +7118,6 @@ components:
           $ref: "#/components/schemas/Money"
     ReturnsController.NewReturn:
       required:
-        - expectedVersion
         - items
         - restock
       type: object
@@ -6641,9 +7135,11 @@ components:
         shipped:
           type: boolean
           description: "true to return shipped units, and false to cancel open ones; required if a line is partly shipped"
+        refund:
+          $ref: "#/components/schemas/Money"
         expectedVersion:
           type: integer
-          description: the `version` that the order must have
+          description: "the `version` that the order must have; required, unless `If-Match` has it"
           format: int64
       description: "A return, or a cancellation of single units."
       additionalProperties: false
@@ -6654,6 +7150,46 @@ components:
           restock: true
           shipped: true
           expectedVersion: 4
+    ReturnsController.PlannedReturn:
+      required:
+        - items
+      type: object
+      properties:
+        items:
+          maxItems: 100
+          minItems: 1
+          type: array
+          description: "the units of goods, and any line for shipping or a fee"
+          items:
+            $ref: "#/components/schemas/UnitsRequest"
+        shipped:
+          type: boolean
+          description: "true for shipped units, and false for open ones; required if a line is partly shipped"
+      description: The units of a return that is not entered yet.
+      additionalProperties: false
+      examples:
+        - items:
+            - line: 1
+              quantity: 1
+          shipped: true
+    ReturnsController.ReturnPreview:
+      required:
+        - worth
+        - unassigned
+      type: object
+      properties:
+        worth:
+          $ref: "#/components/schemas/Money"
+        unassigned:
+          $ref: "#/components/schemas/Money"
+      description: What a return would refund.
+      examples:
+        - worth:
+            amount: "12.50"
+            currency: EUR
+          unassigned:
+            amount: "0.00"
+            currency: EUR
     SchemaController.EventSchema:
       required:
         - name
@@ -6851,8 +7387,10 @@ components:
             $ref: "#/components/schemas/UnitsRequest"
         expectedVersion:
           type: integer
-          description: the `version` that the order must have; required with `items`
+          description: "the `version` that the order must have; required with `items` or `despiteHold`, and once the order has a shipment, a return, a cancelled unit or a changed address"
           format: int64
+        despiteHold:
+          $ref: "#/components/schemas/ShippingHold"
       description: A shipment.
       additionalProperties: false
       examples:
@@ -6879,6 +7417,10 @@ components:
           minLength: 1
           type: string
           description: an absolute HTTP or HTTPS URL
+        expectedVersion:
+          type: integer
+          description: the `version` that the order must have
+          format: int64
       description: "The tracking data of a shipment. A field that is omitted is removed, but one must remain."
       additionalProperties: false
       examples:
@@ -6907,6 +7449,7 @@ components:
       enum:
         - REFUNDED
         - DISPUTED
+        - OTHER_MODE
         - UNKNOWN
     SimulatedProviderController.SwitchesBody:
       type: object
