@@ -8,6 +8,8 @@ import {button, card, detail, notice} from "./console/parts.js";
 
 const THEME = "warren.theme";
 
+const FOR_THE_API = "This token is for the API. The page takes the token of a customer, support, a warehouse or an operator.";
+
 /** Reloads the page, so that nothing of the previous user remains. */
 export function useToken(text) {
   setToken(text);
@@ -23,7 +25,7 @@ export const signInView = (problem) => ({
   render: () => h("div", {class: "sign-in"}, card(null, h("form", {class: "fields", onsubmit: signIn},
     h("h1", null, "Sign in"),
     h("p", {class: "muted"}, "A token is required. An operator can create one."),
-    token() && notice("bad", problem.message),
+    token() && notice("bad", problem.body.code === "FORBIDDEN" ? FOR_THE_API : problem.message),
     tokenField(),
     h("button", {class: "primary"}, "Sign in"),
     detail("The token is stored only in this browser tab.")))),

@@ -1,6 +1,5 @@
 // Calls the shop's HTTP API. The token stays in this tab and is sent only to the page's own origin.
 
-import {randomKey} from "./keys.js";
 import {inPageWords} from "./refusals.js";
 
 const TOKEN = "warren.token";
@@ -20,6 +19,11 @@ export function setToken(text) {
 
 /** Fails all calls until there is a new token. The server counts refused calls against a rate limit that signing in needs. */
 export const stopUsingToken = () => (isTokenRefused = true);
+
+let onRefusedToken = () => {};
+
+/** Lets a page without the live feed learn that its token has expired. */
+export const whenTokenIsRefused = (listener) => (onRefusedToken = listener);
 
 /**
  * A failed call. The status is 0 if there was no response, `retryAfter` is in seconds, and `body` is the response's JSON.
@@ -51,6 +55,7 @@ export async function request(method, path, {body, headers, signal, isAnonymous}
   }).catch((error) => unanswered(method, error));
   if (response.ok) return response;
   const {status} = response;
+  if (status === 401 && !isAnonymous && !isTokenRefused) onRefusedToken();
   const problem = await response.json().catch(() => ({}));
   throw new Problem(inPageWords(problem) ?? `The request failed with HTTP status ${status}.`, {
     status, retryAfter: Number(response.headers.get("Retry-After")) || null, body: problem,
@@ -64,31 +69,10 @@ async function call(method, path, options) {
   return text && /json/.test(response.headers.get("Content-Type")) ? JSON.parse(text) : text;
 }
 
-/** The idempotency keys of the requests that have not succeeded, by their path and body. */
-const pendingKeys = new Map();
-
-/** Makes the next request a new action, even if it equals one whose response was lost. */
-export const forgetPendingRequests = () => pendingKeys.clear();
-
-const postWithKey = (path, body, key) => call("POST", path, {body, headers: {"Idempotency-Key": key}}).catch((problem) => {
-  throw problem.status === 0 ? new Problem(`${problem.message} Try again: it will not be done twice.`) : problem;
-});
-
-/** Until it succeeds, the same request has the same idempotency key, so repeating it after a lost response has no second effect. */
-async function postOnce(path, body) {
-  const same = JSON.stringify([path, body]);
-  if (!pendingKeys.has(same)) pendingKeys.set(same, randomKey());
-  const result = await postWithKey(path, body, pendingKeys.get(same));
-  pendingKeys.delete(same);
-  return result;
-}
-
 /** Each method returns the response's body: JSON as an object, anything else as text. */
 export const api = {
   get: (path, timeoutMillis = READ_TIMEOUT_MILLIS) => call("GET", path, {signal: AbortSignal.timeout(timeoutMillis)}),
   post: (path, body, headers) => call("POST", path, {body, headers}),
-  postOnce,
-  postWithKey,
   put: (path, body, headers) => call("PUT", path, {body, headers}),
   patch: (path, body, headers) => call("PATCH", path, {body, headers}),
   delete: (path, headers) => call("DELETE", path, {headers}),

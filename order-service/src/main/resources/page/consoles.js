@@ -1,6 +1,6 @@
 // The console's API of each service, and a data source that combines them for the console's views.
 // The id of a dead letter or a redrive, and the key of a group, is "service/id".
-import {consoleSource} from "./console/api.js";
+import {consoleSource} from "./console/source.js";
 import {query} from "./console/format.js";
 import {damagedLink} from "./refusals.js";
 
@@ -73,7 +73,7 @@ export function allConsoles(api, serviceNames) {
   return {
     async search(text) {
       const {pages, warnings} = await fromAll((source) => source.search(text));
-      return {deadLetters: merged(pages, "deadLetters"), waiting: merged(pages, "waiting"), sagas: [], warnings};
+      return {deadLetters: merged(pages, "deadLetters"), waiting: merged(pages, "waiting"), warnings};
     },
     deadLetters: {
       groups,

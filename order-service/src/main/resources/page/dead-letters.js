@@ -1,19 +1,10 @@
-// Shows the console's views of dead letters and its search for all services, and the dead letters of one order.
-import {api} from "./api.js";
+// Shows the console's views of dead letters for all services, and the dead letters of one order.
 import {deadLettersView, letterTable} from "./console/dead-letters.js";
 import {h} from "./console/dom.js";
 import {plural} from "./console/format.js";
 import {card, detail, mono, notice} from "./console/parts.js";
-import {searchView} from "./console/search.js";
 import {link} from "./console/shell.js";
-import {allConsoles} from "./consoles.js";
-import {finder} from "./finder.js";
-
-const source = (status) =>
-  allConsoles(api, async () => (await status.known()).services.filter((it) => !it.foreign).map((it) => it.name));
-
-const searchForm = (text) => () =>
-  finder("Order ID, subject or message ID", text, (q) => (location.hash = q ? link("search", {q}) : link("dead-letters")));
+import {searchForm, shopConsoles} from "./message-search.js";
 
 /** Without the warning, an empty list would seem to cover every service. */
 function withAddedServices(letters, status) {
@@ -38,23 +29,14 @@ function parkedInAddedServices(status) {
       isConsoleOpen && h("a", {class: "button", href: `${console}#/dead-letters`}, "Open its console")))));
 }
 
-export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(source(status).deadLetters, status), {
+export const allDeadLettersView = ({parameters, status}) => deadLettersView(withAddedServices(shopConsoles(status).deadLetters, status), {
   parameters,
   link,
   href: (changed) => link("dead-letters", changed),
   mayChange: true,
   correlation: (id) => h("a", {href: link(`orders/${encodeURIComponent(id)}`)}, mono(id)),
-  searchForm: searchForm(),
+  searchForm,
   parkedElsewhere: () => parkedInAddedServices(status),
-});
-
-export const messageSearchView = ({parameters, status}) => searchView(source(status), {
-  parameters,
-  link,
-  about: "Dead letters and unsent events of all services.",
-  back: {label: "Dead letters", href: link("dead-letters")},
-  searchForm: searchForm(parameters.q),
-  message: ({id, type, messageId}) => [type ?? "no type", detail([`${id.split("/")[0]} · `, mono(messageId ?? id.split("/")[1])])],
 });
 
 export function lettersCard({letters: deadLetters, warnings}) {

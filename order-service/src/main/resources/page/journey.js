@@ -31,7 +31,7 @@ export const EDGES = {
   "CONFIRMED>FULFILLED": "",
   "CONFIRMED>CANCELLED": "on request",
   "FULFILLED>FULFILLED": "return",
-  "FULFILLED>CANCELLED": "by support",
+  "FULFILLED>CANCELLED": "by staff",
   "CANCELLED>RELEASE": "",
   "CANCELLED>REFUND": "",
   "CANCELLED>SETTLED": "nothing to undo",

@@ -2,7 +2,7 @@
 import {api} from "./api.js";
 import {isChoosingFrom} from "./choosing.js";
 import {h} from "./console/dom.js";
-import {duration, number, rate} from "./console/format.js";
+import {duration, number} from "./console/format.js";
 import {refresh} from "./console/live.js";
 import {badge, button, card, detail, empty, figure, heading, mono, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
@@ -32,6 +32,8 @@ let isPaused = matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 const maySimulate = ({isOperator, simulated}) => isOperator && simulated;
 
+const undecided = ({PLACED, CONFIRMED, FULFILLED, CANCELLED}) => PLACED - CONFIRMED - FULFILLED - CANCELLED;
+
 export function liveView({session, feed, counted, log, status}) {
   const events = eventList(log, session);
   const customers = customerNames();
@@ -57,19 +59,19 @@ export function liveView({session, feed, counted, log, status}) {
       const [counts, items] = await Promise.all([
         api.get("/page/api/stages"), api.get(`/page/api/orders?limit=${LATEST}`).then((page) => withReversals(page.items)), events.load(), loadTotals(),
       ]);
-      inProgress = [...inProgress, counts.total].slice(-KEPT_READINGS);
+      inProgress = [...inProgress, undecided(totals)].slice(-KEPT_READINGS);
       latest = isChoosingFrom(".latest") ? latest.map((order) => items.find((it) => it.id === order.id) ?? order) : items;
       if (session.isStaff) await customers.load(latest.map((it) => it.userId));
       return counts;
     },
     render: ({stages}) => [
       heading("Live", {
-        about: session.isStaff ? "Orders as they move through the services." : "Your orders as they move through the shop.",
+        about: session.isStaff ? "Warren is an order system. Its services pass each order on through RabbitMQ." : "Your orders as they move through the shop.",
         status: h("span", {id: "connection"}, isBrokerDown(status.latest()) ? badge("No broker", "bad") : badge(...CONNECTION[feed.state().name])),
         actions: samples && samples.controls(),
       }),
       figures(counted, inProgress, totals),
-      h("div", {class: `live ${tour && tour.isRunning() ? "touring" : ""}`},
+      h("div", {class: "live"},
         h("div", {class: "stack"},
           card("Order saga", [sagaMap(counted, {stages, totals, paused: status.latest().paused, hasApprovals: session.hasApprovals}), legend(counted)], button(isPaused ? "Play animation" : "Pause animation", togglePause)),
           h("div", {class: "last"}, card("Latest orders", latestOrders(latest, customers, session), h("a", {href: link("orders")}, "All orders")))),
@@ -83,24 +85,22 @@ function togglePause() {
   refresh();
 }
 
+/** The last three add up to the first. */
 function figures(counted, inProgress, totals) {
-  const median = counted.latency(0.5);
-  const open = figure("In progress", number(inProgress.at(-1)), inProgress.at(-1) === 1 ? "order" : "orders", inProgress, "warn");
-  const today = (label, count, tone) => figure(label, number(count || 0), "today", [], tone);
-  const isIdle = median === null || counted.rate("PLACED") + counted.rate("CANCELLED") === 0;
-  return h("div", {class: "figures"}, isIdle
-    ? [today("Placed", totals.PLACED), today("Confirmed", totals.CONFIRMED, "info"), open, today("Cancelled", totals.CANCELLED, "bad")]
-    : [
-      figure("Placed", rate(counted.rate("PLACED")), "per second", counted.arrivals("PLACED")),
-      figure("Median time", duration(median), `p99 ${duration(counted.latency(0.99))}`, counted.medians(), "info"),
-      open,
-      figure("Cancelled", rate(counted.rate("CANCELLED")), "per second", counted.arrivals("CANCELLED"), "bad"),
-    ]);
+  const today = (label, count, values, tone) => figure(label, number(count), "today", values, tone);
+  return h("div", {class: "figures"},
+    today("Placed", totals.PLACED, counted.arrivals("PLACED")),
+    today("Confirmed", totals.CONFIRMED + totals.FULFILLED, counted.arrivals("CONFIRMED"), "info"),
+    today("In progress", undecided(totals), inProgress, "warn"),
+    today("Cancelled", totals.CANCELLED, counted.arrivals("CANCELLED"), "bad"));
 }
 
 function legend(counted) {
   const sampled = oneIn(counted.rate("PLACED", 3));
+  const median = counted.latency(0.5);
   return h("p", {class: "legend"}, "Select a step to list its orders. Totals count the orders that were placed today. ",
+    "Nothing owed means that a cancelled order's credit is released and its payment refunded. ",
+    median !== null && `In the last minute, half of the orders took at most ${duration(median)}, and 99% at most ${duration(counted.latency(0.99))}. `,
     !isPaused && (sampled === 1 ? "Each dot is an order in slow motion." : `The dots show 1 order in ${sampled}, in slow motion.`));
 }
 

@@ -1,7 +1,7 @@
 // The card of an order's delivery address.
-import {api} from "./api.js";
 import {blank, partCard} from "./cards.js";
-import {ask, field} from "./console/dialog.js";
+import {askToChange} from "./changes.js";
+import {field} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {button} from "./console/parts.js";
 import {filledIn} from "./words.js";
@@ -13,31 +13,34 @@ const FIELDS = [
   ["Postal code", "postalCode"], ["City", "city", true], ["State or region", "region"], ["Phone", "phone"],
 ];
 
-const mayChange = ({status, fulfilledAt, shipments, deliveryCountry}) => deliveryCountry !== "ZZ" && status !== "CANCELLED" && !fulfilledAt && !shipments;
+const isChangeable = ({status, fulfilledAt, shipments, deliveryCountry}) => deliveryCountry !== "ZZ" && status !== "CANCELLED" && !fulfilledAt && !shipments;
 
-const lines = ({name, company, line1, line2, postalCode, city, region, country, phone}) =>
+export const addressLines = ({name, company, line1, line2, postalCode, city, region, country, phone}) =>
   [name, company, line1, line2, [postalCode, city].filter(Boolean).join(" "), region, country, phone].filter(Boolean).join("\n");
 
 /**
  * @param read the result of `tryGet`; undefined if the order has no address
  * @param hasCustomer false if the customer is erased. An address that only a restore has lost can be entered again.
  */
-export function addressCard(read, order, hasCustomer) {
-  const edit = (label) => mayChange(order) && button(label, () => askForAddress(order, read?.data ?? {}));
-  if (!read) return mayChange(order) && partCard(TITLE, {}, () => blank("This order has no address."), edit("Add address"));
+export function addressCard(read, order, {mayEdit = true, hasCustomer}) {
+  const edit = (label) => mayEdit && isChangeable(order) && button(label, () => askForAddress(order, read?.data ?? {}));
+  if (!read) return (!mayEdit || isChangeable(order)) && partCard(TITLE, {}, () => blank("This order has no address."), edit("Add address"));
   if (read.problem?.status === 410) return partCard(TITLE, {}, () => blank("The address was erased."), hasCustomer && edit("Add address"));
-  return partCard(TITLE, read, (address) => h("p", {id: "order-address", class: "padded prose"}, lines(address)), edit("Change address"));
+  return partCard(TITLE, read, (address) => h("p", {id: "order-address", class: "padded prose"}, addressLines(address)), edit("Change address"));
 }
 
-function askForAddress({id, deliveryCountry}, address) {
-  ask({
+function askForAddress(order, address) {
+  askToChange({
+    shown: order,
+    method: "put",
+    path: `/orders/${order.id}/address`,
+    body: filledIn,
     title: TITLE,
     text: "The address can be changed until the first shipment. Its country cannot be changed.",
     fields: [
       FIELDS.map(([label, name, required]) => field(required ? label : `${label} (optional)`, name, {value: address[name], required})),
-      field("Country code", "country", {value: deliveryCountry, readonly: true}),
+      field("Country code", "country", {value: order.deliveryCountry, readonly: true}),
     ],
     confirm: "Save address",
-    perform: (form) => api.put(`/orders/${id}/address`, filledIn(form)),
   });
 }

@@ -1,7 +1,8 @@
 // The cards of an order's customer, emails and support notes.
 import {api} from "./api.js";
 import {blank, partCard} from "./cards.js";
-import {ask, field, inform} from "./console/dialog.js";
+import {askToChange} from "./changes.js";
+import {field, inform} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {badge, button, detail, facts, notice, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
@@ -29,11 +30,11 @@ export const emailsCard = (emails, {isStaff}) => partCard("Emails", emails, ({it
 
 function email({id, template, channel, status, reason, resendable, updatedAt}, isStaff) {
   const [state, tone] = EMAIL_STATES[status] ?? [status];
-  const resend = () => ask({
+  const resend = () => askToChange({
+    path: `/notifications/${id}/resend`,
     title: "Send the email again?",
-    text: "The email is sent to the customer's current address.",
+    text: "The email is sent to the customer's current email address.",
     confirm: "Send again",
-    perform: () => api.postOnce(`/notifications/${id}/resend`),
   });
   return h("li", {class: "wrapping", "data-key": id},
     h("div", null,
@@ -48,12 +49,13 @@ const read = (id) => api.get(`/notifications/${id}/text`).then(
 
 /** Without an order, no note can be added. */
 export function notesCard(notes, order) {
-  const add = () => ask({
+  const add = () => askToChange({
+    path: `/users/${order.userId}/notes`,
+    body: ({text}) => ({orderId: order.id, text}),
     title: "Add a note to this order",
     text: "Notes are visible to support staff and operators. They are deleted when the customer's data is erased.",
     fields: field("Note", "text", {required: true}),
     confirm: "Add note",
-    perform: ({text}) => api.postOnce(`/users/${order.userId}/notes`, {orderId: order.id, text}),
   });
   const note = ({text, byWhom, at, orderId}) => h("li", null, h("div", null, h("p", {class: "prose"}, text),
     detail([`${byWhom} · ${clock(at)}`, orderId !== order?.id && [" · ", h("a", {href: link(`orders/${orderId}`)}, `order ${shortId(orderId)}`)]])));

@@ -1,13 +1,12 @@
 // The card of an order's payment, with its refunds and disputes.
-import {api} from "./api.js";
 import {balance} from "./balance.js";
 import {blank, partCard} from "./cards.js";
-import {ask, field} from "./console/dialog.js";
 import {h} from "./console/dom.js";
-import {badge, button, detail, mono} from "./console/parts.js";
+import {badge, detail, mono} from "./console/parts.js";
 import {stepOfRefund} from "./order-steps.js";
 import {cancelledBecause} from "./order-words.js";
-import {because, clock, money, parseAmount, sentence} from "./words.js";
+import {causeInWords, decisionButton, paymentActions} from "./payment-actions.js";
+import {because, clock, money, sentence} from "./words.js";
 
 const PAYMENTS = {
   TOMBSTONE: ["Not charged", ""],
@@ -43,7 +42,7 @@ export const paymentBadge = ({status, disputes}) => (status === "REFUNDED" && di
 
 export const paymentCard = (payments, order, steps, {isOperator}) => partCard("Payment", payments, ({items: [payment]}) => {
   if (!payment) return blank(Number(order.total.amount) === 0 ? "A free order needs no payment." : "No payment has been requested.");
-  const buttons = isOperator ? actions(payment, order) : [];
+  const buttons = isOperator ? paymentActions(payment) : [];
   const left = balance(payment);
   return h("ul", {id: "order-payment", class: "rows"},
     line("Payment", payment.amount, paymentBadge(payment), explanation(payment), payment.captureReference),
@@ -53,9 +52,11 @@ export const paymentCard = (payments, order, steps, {isOperator}) => partCard("P
       // No event marks the start of a refund, but it is the payment's last change.
       const at = step?.at ?? (["ASKED", "PENDING"].includes(refund.status) && refund === payment.refunds.at(-1) && payment.updatedAt);
       const reason = step?.type.startsWith("payment.refunded.") && order.reason && `Cancelled: ${cancelledBecause(order)}`;
-      return line("Refund", refund.amount, badge(state, tone), [at && clock(at), refund.requestedBy && `Requested by ${refund.requestedBy}`, reason, text].filter(Boolean).join(" · "), refund.reference);
+      return line("Refund", refund.amount, badge(state, tone), [at && clock(at), refund.requestedBy && `Requested by ${refund.requestedBy}`, refund.repaidBy && `Repayment recorded by ${refund.repaidBy}`, reason, text].filter(Boolean).join(" · "), refund.reference);
     }),
     payment.disputes.map(dispute),
+    payment.owed?.map((it) => h("li", {class: "wrapping", "data-key": it.id},
+      h("div", null, h("strong", null, `Owed: ${money(it.amount)}`), detail(causeInWords(it))), isOperator && decisionButton(payment, it))),
     left.amount !== payment.amount.amount && h("li", null, h("div", null, h("strong", null, `Paid after refunds${payment.disputes.length > 0 ? " and disputes" : ""}: ${money(left)}`))),
     buttons.length > 0 && h("li", null, h("span", {class: "buttons-row"}, buttons)));
 });
@@ -66,41 +67,7 @@ const line = (kind, amount, status, text, reference) => h("li", null,
 const explanation = ({action, until, reason}) =>
   (action ? `The customer must ${CUSTOMER_ACTIONS[action]} by ${clock(until)}` : reason && sentence(because(reason)));
 
-function dispute({amount, outcome, status, until, reference}) {
+function dispute({amount, outcome, status, until, reference, refundable}) {
   if (outcome) return line("Dispute", amount, outcome === "WON" ? badge("Won", "good") : badge("Lost", "bad"), null, reference);
-  return line("Dispute", amount, badge("Open", "warn"), status?.endsWith("under_review") ? "Under review" : `Respond by ${clock(until)}`, reference);
-}
-
-function askForRefund(payment) {
-  const left = balance(payment);
-  return ask({
-    title: "Refund this payment?",
-    text: `The customer paid ${money(payment.amount)}, and ${money(left)} is left to refund. A refund does not cancel the order.`,
-    fields: field(`Amount in ${left.currency}`, "amount", {inputmode: "decimal", required: true}),
-    confirm: "Refund",
-    perform: (form) => api.postOnce(`/payments/${payment.id}/refunds`, {amount: parseAmount(form.amount, payment.amount), expectedRemaining: left})
-      .catch((problem) => {
-        throw problem.body.code !== "PAYMENT_CHANGED" ? problem
-          : new Error("This payment has changed since you opened the dialog, for example by another refund, so this refund was not made. Close the dialog to see what is left.");
-      }),
-  });
-}
-
-function actions(payment, order) {
-  const {id, status, refunds} = payment;
-  const refund = Number(balance(payment).amount) > 0 ? [button("Refund", () => askForRefund(payment))] : [];
-  const retry = button("Retry", () => ask({
-    title: "Retry at the payment provider?",
-    text: "Check the provider's records first. Retry only if the money has not already been charged or refunded in another way.",
-    confirm: "Retry",
-    perform: () => api.post(`/payments/${id}/retry`),
-  }));
-  const repaid = button("Mark as repaid", () => ask({
-    title: "Mark the refund as repaid?",
-    text: "Do this only if the customer has received the money another way. No money moves.",
-    confirm: "Mark as repaid",
-    perform: () => api.post(`/payments/${id}/repaid`),
-  }));
-  const isStillOwed = order.status === "CANCELLED" && refunds.some((it) => it.status === "CANCELLED");
-  return {CAPTURED: isStillOwed ? [...refund, repaid] : refund, REFUND_FAILED: [retry, repaid], UNRESOLVED: [retry]}[status] ?? [];
+  return line(refundable ? "Inquiry" : "Dispute", amount, badge("Open", "warn"), status?.endsWith("under_review") ? "Under review" : `Respond by ${clock(until)}`, reference);
 }

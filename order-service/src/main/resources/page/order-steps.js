@@ -28,9 +28,9 @@ export function orderSteps({stored, events, emails, failures}) {
   const steps = new Map();
   const add = (key, type, at) => steps.get(key) ?? steps.set(key, {key, type, at, failures: [], ...eventInWords(type)}).get(key);
   let latest = 0;
-  for (const {id, type, happenedAt, handledAt} of stored) {
+  for (const {id, type, happenedAt, handledAt, author} of stored) {
     const time = Date.parse(happenedAt ?? handledAt);
-    add(id, type, latest - time > CLOCK_MILLIS ? time : Math.max(latest, time)).handledAt = Date.parse(handledAt);
+    Object.assign(add(id, type, latest - time > CLOCK_MILLIS ? time : Math.max(latest, time)), {handledAt: Date.parse(handledAt), author});
     latest = Math.max(latest, time);
   }
   for (const {event, json} of events) {

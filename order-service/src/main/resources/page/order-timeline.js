@@ -49,7 +49,7 @@ export function timelineCard({order, steps, problem, uncovered}, {session, journ
 
 const reason = ({type, event}, order) => (isCancellation(type) && order.reason ? sentence(cancelledBecause(order)) : reasonOf(event));
 
-function about({type, event, email, at, handledAt}, order) {
+function about({type, event, email, at, handledAt, author}, order) {
   if (email) return sentence(email.template.replaceAll("-", " "));
   return [
     /^payment\.refund-/.test(type) && typeof event?.data?.amount?.amount === "string" && money(event.data.amount),
@@ -57,6 +57,7 @@ function about({type, event, email, at, handledAt}, order) {
     type.startsWith("payment.refunded.") && "Nothing of the payment is left",
     ...isApproversAnswer(type) ? answer(type, event?.data ?? {}, order) : [],
     isCancellation(type) && order.reason && sentence(cancelledBecause(order)),
+    author && !isCancellation(type) && `By ${author}`,
     handledAt - at > LATE_MILLIS && `Handled ${duration(handledAt - at)} later`,
   ].filter(Boolean).join(" · ");
 }

@@ -4,7 +4,6 @@ import {stageOf} from "./journey.js";
 import {because} from "./words.js";
 
 const UNDOING = "The cancellation is complete once any reserved credit is released and any payment is refunded.";
-const DONE = "If the order is cancelled, any payment is refunded.";
 
 const STAGES = {
   PLACED: {state: "Unknown status", tone: "", next: "This status comes from a newer release. Reload the page to see its details."},
@@ -17,8 +16,8 @@ const STAGES = {
     next: "Once the payment is captured, the order is confirmed. If the payment is declined or times out, the order is cancelled.",
   },
   DELAYED: {state: "Waiting for the customer or bank", tone: "warn"},
-  CONFIRMED: {state: "Confirmed", tone: "good", next: DONE},
-  FULFILLED: {state: "Fulfilled", tone: "good", next: "Only support can still cancel the order."},
+  CONFIRMED: {state: "Confirmed", tone: "good", next: "The order can be shipped."},
+  FULFILLED: {state: "Fulfilled", tone: "good", next: "No unit is open. An operator can enter a return for units that come back."},
   RELEASE: {state: "Releasing credit", tone: "warn", next: UNDOING},
   REFUND: {state: "Refund pending", tone: "warn", next: UNDOING},
   SETTLED: {state: "Cancelled", tone: "bad", next: "Nothing is owed: any reserved credit is released and any payment is refunded."},
@@ -50,20 +49,27 @@ const REVERSALS = {
   REFUND_FAILED: {state: "Refund failed", tone: "bad", text: "A refund did not reach the customer, so the shop still owes it."},
   REFUNDED: {state: "Refunded", tone: "warn", text: "The whole payment is refunded, or its refund has been requested."},
   CHARGED_BACK: {state: "Charged back", tone: "warn", text: "The shop lost a dispute and keeps nothing of the payment."},
-  DISPUTED: {state: "Disputed", tone: "warn", text: "The customer disputes the payment. Nothing can be refunded until the bank has decided."},
+  DISPUTED: {state: "Disputed", tone: "warn", text: "The customer disputes the payment. Unless it is only an inquiry, nothing can be refunded until the bank has decided."},
+  COVERED: {state: "On hold", tone: "warn", text: "Money that is worth the open units has gone back, or is owed to the customer."},
+  OTHER_MODE: {state: "On hold", tone: "warn", text: "It was paid in Stripe's other mode, such as with a test card before the shop went live."},
   UNKNOWN: {state: "Confirmed", tone: "warn", text: "payment-service does not answer, so the payment may have been refunded."},
 };
 
 /** order-service learns of a reversal a moment after payment-service. A failed refund can be of only a part of the payment. */
 export const isOnHold = ({shippingHold, reversal}) => Boolean(shippingHold || (reversal && reversal !== "REFUND_FAILED"));
 
+/** The hold REFUNDED also stands for a partial refund, which is no reversal. */
+const holdOf = ({shippingHold}) => (shippingHold === "REFUNDED" ? "COVERED" : shippingHold);
+
+export const holdInWords = (order) => REVERSALS[order.reversal ?? holdOf(order)]?.text ?? "The order is on hold.";
+
 function reversalInWords(order) {
-  const reversal = order.reversal ?? order.shippingHold;
+  const reversal = order.reversal ?? holdOf(order);
   const {state, tone, text} = REVERSALS[reversal] ?? {};
   if (!state) return {};
   const also = (first) => ({state: `${first}, ${state.toLowerCase()}`, tone, next: text});
   switch (stageOf(order)) {
-    case "CONFIRMED": return {state, tone, next: isOnHold(order) ? `${text} The order is not cancelled, but it cannot be shipped.` : text};
+    case "CONFIRMED": return {state, tone, next: isOnHold(order) ? `${text} The order is not cancelled, but it cannot be shipped unless an operator overrides the hold.` : text};
     case "FULFILLED": return also("Fulfilled");
     default: return ["REFUND_FAILED", "DISPUTED", "CHARGED_BACK"].includes(reversal) ? {...also("Cancelled"), waits: null} : {};
   }

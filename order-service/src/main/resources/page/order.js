@@ -10,8 +10,9 @@ import {link} from "./console/shell.js";
 import {lettersCard} from "./dead-letters.js";
 import {consumerList, publisherOf} from "./event-dialog.js";
 import {SERVICES} from "./journey.js";
-import {orderActions, windowInWords} from "./order-actions.js";
+import {orderActions} from "./order-actions.js";
 import {addressCard} from "./order-address.js";
+import {windowInWords} from "./order-cancellation.js";
 import {customerCard, emailsCard, notesCard} from "./order-customer.js";
 import {orderFailures} from "./order-failures.js";
 import {receipt} from "./order-items.js";
@@ -73,7 +74,7 @@ export function orderView({session, feed, log, status}, id) {
       back: backToOrders(),
       status: stageBadge(order),
       about: `${money(order.total)} · placed ${absolute(order.placedAt)}`,
-      actions: orderActions(order, payments.data?.items[0], session),
+      actions: orderActions(order, payments.data?.items[0], address, session),
     }),
     state(order, session, status.latest().paused),
     h("div", {class: "optional"}, failed && lettersCard(failed)),
@@ -92,7 +93,7 @@ export function orderView({session, feed, log, status}, id) {
         ])]),
         shipmentsCard(order, session), returnsCard(order)),
       h("div", {class: "stack"},
-        customerCard(user), addressCard(address, order, Boolean(user.data)), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
+        customerCard(user), addressCard(address, order, {hasCustomer: Boolean(user.data)}), paymentCard(payments, order, steps, session), emailsCard(emails, session), notes && notesCard(notes, order))),
     trace && partCard("Trace", trace, foldedTrace, trace.data && h("a", {href: link(`traces/${trace.data.traceId}`)}, "Open the trace")),
   ];
 

@@ -1,15 +1,17 @@
 // Finds out who the user is, and shows the views that the user's role allows.
 import {accountButton, signInView} from "./account.js";
-import {api, forgetPendingRequests} from "./api.js";
+import {api, whenTokenIsRefused} from "./api.js";
+import {forgetPendingRequests} from "./changes.js";
 import {patch} from "./console/dom.js";
 import {refresh} from "./console/live.js";
 import {card, empty, heading} from "./console/parts.js";
 import {currentLocation, link, showNavigation, showView, startRouting} from "./console/shell.js";
 import {customerView} from "./customer.js";
-import {allDeadLettersView, messageSearchView} from "./dead-letters.js";
+import {allDeadLettersView} from "./dead-letters.js";
 import {eventLog} from "./event-log.js";
 import {openFeed} from "./feed.js";
 import {liveView} from "./live.js";
+import {messageSearchView} from "./message-search.js";
 import {orderView} from "./order.js";
 import {ordersView} from "./orders.js";
 import {openedByLink} from "./refusals.js";
@@ -19,6 +21,7 @@ import {statistics} from "./statistics.js";
 import {alerts, counts, watchStatus} from "./status.js";
 import {traceView} from "./trace.js";
 import {waitingView} from "./waiting.js";
+import {packingView, toShipView} from "./warehouse.js";
 
 const KEPT_SECONDS = 60;
 
@@ -56,13 +59,27 @@ const connecting = {
   async load() {
     try {
       const session = await api.get("/page/api/session");
-      start({...session, isOperator: session.role === "operator", isStaff: session.role !== "customer"});
+      patch(document.getElementById("account"), accountButton(session));
+      if (session.role === "warehouse") startWarehouse({...session, isWarehouse: true});
+      else start({...session, isOperator: session.role === "operator", isStaff: session.role !== "customer"});
     } catch (problem) {
       if (problem.status !== 401 && problem.status !== 403) throw problem;
       showView(signInView(problem), "Warren");
     }
   },
 };
+
+/** A warehouse may read neither the live feed nor the system's status. */
+function startWarehouse(session) {
+  showNavigation([{path: "orders", label: "To ship", icon: "box"}], "orders");
+  whenTokenIsRefused(() => renewSession(session, refresh));
+  startRouting(() => {
+    const {path, parameters} = currentLocation();
+    const [name, id] = path.split("/").map(encodeURIComponent);
+    forgetPendingRequests();
+    showView(name === "orders" && id ? packingView({session}, id) : toShipView({session, parameters}), "Warren");
+  });
+}
 
 function start(session) {
   const feed = openFeed();
@@ -89,7 +106,6 @@ function start(session) {
     const view = current.allows(session) ? current.create({session, parameters, feed, counted, log, status}, id) : forbidden;
     showView(id || Object.keys(parameters).length > 0 ? openedByLink(view) : view, "Warren");
   });
-  patch(document.getElementById("account"), accountButton(session));
 
   feed.on(counted.add);
   feed.on(log.add);

@@ -11,7 +11,7 @@ const PATH = "/simulated-provider";
 const percent = (share) => Math.round(share * 100);
 
 export function providerCard(provider, isSimulated) {
-  if (isSimulated === false || provider.problem?.status === 404) return card("Payment provider", empty("A real provider is in use", "Only the simulated provider has settings here."));
+  if (!isSimulated || provider.problem?.status === 404) return card("Payment provider", empty("A real provider is in use", "Only the simulated provider has settings here."));
   return partCard("Simulated payment provider", provider, (settings) => {
     const {declineRate, failureRate, latency, outage} = settings;
     const millis = parseInt(latency, 10);

@@ -59,9 +59,9 @@ async function withMetrics(service) {
 }
 
 /** Returns {messages, held} from the service's console, or else from the broker. The messages are null if neither reports them. */
-async function readBacklog({name, queue, missing, console}) {
+async function readBacklog({name, queue, missing, queues}) {
   const path = `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
-  const reported = console && (await tryGet(`${path}/queues`)).data?.find?.((it) => it.name === queue);
+  const reported = queues?.find?.((it) => it.name === queue);
   if (reported) return reported;
   if (Date.now() - (refusedAt.get(queue) ?? 0) < REFUSED_MILLIS) return {};
   const {data} = await tryGet(`${path}/backlog`);
@@ -99,10 +99,10 @@ function downCard(service, services) {
 }
 
 function serviceCard(service) {
-  const {name, foreign, instances, metrics, parked, overview} = service;
+  const {name, foreign, instances, metrics, parked, overview, pausedHandlers = []} = service;
   const pause = overview?.decider && pauseOf(overview, name);
   const state = instances.length === 0 ? badge("Down", "bad") : !isHealthy(service) ? badge("Unhealthy", "bad")
-    : pause ? badge("Paused", "warn") : foreign && parked > 0 ? badge("Has dead letters", "bad") : badge("Up", "good");
+    : pause || pausedHandlers.length > 0 ? badge("Paused", "warn") : foreign && parked > 0 ? badge("Has dead letters", "bad") : badge("Up", "good");
   const pending = total(metrics, "warren_outbox_pending");
   const age = total(metrics, "warren_outbox_oldest_age_seconds");
   // Retries wait in the outbox, but their metric keeps the names of the queues that earlier releases had.
@@ -115,6 +115,7 @@ function serviceCard(service) {
       ["Retries waiting", retries === undefined ? "Unknown" : number(retries)],
       ["Dead letters", pending === undefined ? "Unknown" : parked > 0 ? h("a", {href: link("dead-letters")}, `${number(parked)} parked`) : "0"],
     ]),
+    pausedHandlers.length > 0 && h("div", {class: "padded ruled"}, detail(`Paused: ${pausedHandlers.map((it) => it.name).join(", ")}. Resume in its console.`)),
     foreign && addedLetters(service),
     eventTypes("Consumes", instances.flatMap((it) => it.consumes ?? [])),
     eventTypes("Publishes", instances.flatMap((it) => it.publishes ?? [])),

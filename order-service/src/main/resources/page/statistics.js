@@ -69,7 +69,5 @@ export function statistics(length = 60) {
 
     /** Returns a quantile of the milliseconds from placing to confirming or cancelling, over all kept seconds. */
     latency: (share) => quantile(ascending(seconds.flatMap((second) => second.millis)), share),
-
-    medians: () => seconds.map((second) => quantile(ascending(second.millis), 0.5)).filter((it) => it !== null),
   };
 }

@@ -24,11 +24,11 @@ const verifiesTokens = new Map();
  * `missing` if it has vanished without deregistering, and a `queue` if it has registered consumed events. A foreign service lacks
  * the shop's routes for metrics and dead letters, and can have the URL of its `console`, which `isConsoleOpen` to a
  * browser unless the shop is secured. Its `parked` is undefined if its
- * heartbeats do not report it. Each instance has a `health` in words, and can have a list of what is `unreachable`.
+ * heartbeats do not report it, and its console reports its `queues` and `pausedHandlers`. Each instance has a `health` in words, and can have a list of what is `unreachable`.
  */
-export function watchStatus({isStaff, isOperator, secured}, onChange) {
+export function watchStatus({isStaff, isOperator, secured, simulated}, onChange) {
   const names = new Set(SERVICES);
-  let latest = {waiting: [], paused: [], services: []};
+  let latest = {waiting: [], paused: [], services: [], isSimulated: simulated};
   let known = [];
   let reading = null;
   let timer;
@@ -45,7 +45,7 @@ export function watchStatus({isStaff, isOperator, secured}, onChange) {
     instances.filter((it) => it.hasShopRoutes).forEach((it) => names.add(it.name));
     return {
       problem: null,
-      services: [...new Set([...names, ...[...instances, ...known, ...vanished.data].map((it) => it.name)])].map((name) => {
+      services: await Promise.all([...new Set([...names, ...[...instances, ...known, ...vanished.data].map((it) => it.name)])].map((name) => {
         const own = instances.filter((it) => it.name === name).sort((a, b) => a.startedAt.localeCompare(b.startedAt));
         const missing = own.length === 0 && vanished.data.find((it) => it.name === name);
         const {deadLetters, console, queue} = missing || (known.find((it) => it.name === name) ?? {});
@@ -53,17 +53,21 @@ export function watchStatus({isStaff, isOperator, secured}, onChange) {
           name, console, isConsoleOpen: Boolean(console) && !secured, queue, foreign: !names.has(name), instances: own, missing,
           parked: names.has(name) ? Math.max(0, ...own.map((it) => it.parked ?? 0)) : deadLetters ?? undefined, isPaused: own.some((it) => it.isPaused),
         };
-      }),
+      }).map(withHandlers)),
     };
   }
 
+  async function readProvider() {
+    const isSimulated = (await tryGet("/page/api/provider")).data?.simulated ?? latest.isSimulated;
+    return {isSimulated, provider: isOperator && isSimulated && await tryGet("/simulated-provider")};
+  }
+
   async function readAll() {
-    const [waiting, paused, payments, services, provider] = await Promise.all([
-      tryGet("/orders/waiting"), tryGet("/page/api/paused"), tryGet("/page/api/provider"),
-      isOperator && readServices(), isOperator && tryGet("/simulated-provider"),
+    const [waiting, paused, provider, services] = await Promise.all([
+      tryGet("/orders/waiting"), tryGet("/page/api/paused"), readProvider(), isOperator && readServices(),
     ]);
-    latest = {...latest, ...services, waiting: waiting.data?.items ?? latest.waiting, paused: paused.data ?? latest.paused, provider,
-      isSimulated: payments.data?.simulated ?? latest.isSimulated};
+    latest = {...latest, ...services, ...provider, waiting: waiting.data?.items ?? latest.waiting};
+    if (paused.data) latest.paused = [...new Set([...paused.data, ...latest.services.filter(pausesApprovals).map((it) => it.name)])];
     onChange();
     return latest;
   }
@@ -84,6 +88,16 @@ export function watchStatus({isStaff, isOperator, secured}, onChange) {
   const first = isStaff && read();
   return {read, latest: () => latest, known: async () => (await first, latest)};
 }
+
+/** The heartbeats report only a paused decider, so an added service's console is asked for its handlers. */
+async function withHandlers(service) {
+  const {data} = service.foreign && service.console ? await tryGet(`/page/api/added/${encodeURIComponent(service.name)}/overview`) : {};
+  if (!data) return service;
+  const pausedHandlers = (data.handlers ?? []).filter((it) => data.health?.handlers?.[it.name] === "paused");
+  return {...service, queues: data.queues, pausedHandlers, isPaused: service.isPaused || pausedHandlers.length > 0};
+}
+
+const pausesApprovals = ({pausedHandlers = []}) => pausedHandlers.some((it) => it.types.some((type) => type.startsWith("order.approval-requested.")));
 
 /**
  * An operator's token opens everything, so an added instance gets it only if it refuses a call without one. If the gateway

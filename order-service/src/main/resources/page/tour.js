@@ -105,7 +105,6 @@ export function guidedTour() {
 
   return {
     check,
-    isRunning: () => state.step >= 0,
     card: () => card("Guided tour",
       h("div", {id: "tour", class: "tour", tabindex: -1}, STEPS[state.step] ? stepContent(STEPS[state.step]) : introduction()),
       state.step >= 0 && button("Leave the tour", leave)),

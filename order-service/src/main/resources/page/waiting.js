@@ -8,7 +8,8 @@ import {plural, relative} from "./console/format.js";
 import {button, card, detail, empty, facts, heading, mono, notice, table, time} from "./console/parts.js";
 import {link} from "./console/shell.js";
 import {paymentBadge} from "./order-payment.js";
-import {because, clock, money, sentence, shortId} from "./words.js";
+import {causeInWords, owedSum} from "./payment-actions.js";
+import {because, clock, isPositive, money, sentence, shortId} from "./words.js";
 
 const CAUSES = {
   CREDIT: "a credit check", APPROVAL: "approval", PAYMENT: "payment", CUSTOMER: "the customer", BANK: "the bank", RELEASE: "a credit release", REFUND: "a refund",
@@ -24,7 +25,13 @@ export async function withStuckPayments(source, group, stuck) {
   return isStuck ? {...group, isStuck, resendHelps: false} : group;
 }
 
-export const waitingView = ({session}) => ({
+/** order-service does not know that an approver has paused its handler. */
+function withPausedApprovers(group, paused) {
+  const names = group.cause === "APPROVAL" && !group.waitsFor.includes(",") ? group.waitsFor.split(" and ").filter((it) => paused.includes(it)) : [];
+  return names.length === 0 ? group : {...group, waitsFor: `${group.waitsFor}; ${names.join(" and ")} paused`, resendHelps: false};
+}
+
+export const waitingView = ({session, status}) => ({
   title: "Waiting",
   async load() {
     const [{items}, payments, approvers] = await Promise.all([api.get("/orders/waiting"), tryGet("/payments?needsSomebody=true"), readApprovers()]);
@@ -32,9 +39,9 @@ export const waitingView = ({session}) => ({
   },
   render: ([items, payments, approvers]) => [
     heading("Waiting", {about: "Orders that have waited longer than usual, grouped by cause."}),
-    items.length ? items.map((group) => groupCard(group, session)) : card(null, empty("No orders are waiting", "All orders are moving at their usual speed.")),
+    items.length ? items.map((group) => groupCard(withPausedApprovers(group, status.latest().paused), session)) : card(null, empty("No orders are waiting", "All orders are moving at their usual speed.")),
     approversCard(approvers),
-    partCard("Payments that need an operator", payments, (page) => (page.items.length ? paymentTable(page.items) : blank("No payment is stuck or disputed."))),
+    partCard("Payments that need an operator", payments, (page) => (page.items.length ? paymentTable(page.items) : blank("No payment is stuck or disputed, and no refund is held up."))),
   ],
 });
 
@@ -75,10 +82,24 @@ const resend = ({cause}) => ask({
   },
 });
 
+const openDispute = ({disputes}) => disputes.findLast((it) => !it.outcome);
+
+function problemsOf(payment) {
+  const dispute = openDispute(payment);
+  const causes = [...new Set(payment.owed?.map(causeInWords))];
+  return [...causes, causes.length === 0 && payment.reason && sentence(because(payment.reason)), dispute && `Respond at the provider by ${clock(dispute.until)}`].filter(Boolean);
+}
+
+/** The payment's own amount is not what an operator has to repay. */
+function owed(payment) {
+  const sum = owedSum(payment);
+  return [isPositive(sum) ? money(sum) : "–", detail(`of ${money(payment.amount)}`)];
+}
+
 const paymentTable = (payments) => table([
   {title: "Order", cell: (it) => h("a", {href: link(`orders/${it.orderId}`)}, mono(shortId(it.orderId)))},
   {title: "Status", cell: paymentBadge},
-  {title: "Problem", cell: (it) => (it.status === "DISPUTED" ? `Respond at the provider by ${clock(it.disputes.at(-1).until)}` : it.reason && sentence(because(it.reason)))},
-  {title: "Amount", kind: "number", cell: (it) => money(it.amount)},
+  {title: "Problem", cell: (it) => problemsOf(it).map((text) => h("p", null, text))},
+  {title: "Owed", kind: "number", cell: owed},
   {title: "Since", kind: "short", cell: (it) => time(it.updatedAt)},
 ], payments, (it) => it.id);

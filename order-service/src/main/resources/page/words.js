@@ -3,11 +3,13 @@
 /** Ids differ at their end, because they begin with the time. */
 export const shortId = (id) => (id ? `…${id.slice(-8)}` : "");
 
+export const isId = (text) => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text);
+
 /** Groups the digits as text, because a number would lose the decimals of the currency. */
 export const money = ({amount, currency}) => `${amount.replace(/^\d+/, (whole) => BigInt(whole).toLocaleString("en-US"))} ${currency}`;
 
 /**
- * Reads an amount in the form of `money`, with or without its currency, or with a decimal comma. Returns it for the API.
+ * Reads an amount in the form of `money`, with or without its currency, or with a decimal comma. Returns it with all its decimals.
  * Throws an Error for any other text. `paid` shows the currency and its decimals.
  */
 export function parseAmount(typed, paid) {
@@ -19,12 +21,14 @@ export function parseAmount(typed, paid) {
   if (isAmbiguous || !(isGrouped || /^\d+([.,]\d+)?$/.test(text))) {
     throw new Error(`"${typed}" is not a clear amount in ${paid.currency}. Write it like ${money(paid)}.`);
   }
-  const amount = isGrouped ? text.replaceAll(",", "") : text.replace(",", ".");
-  if ((amount.split(".")[1]?.replace(/0+$/, "").length ?? 0) > decimals) {
+  const [whole, fraction = ""] = (isGrouped ? text.replaceAll(",", "") : text.replace(",", ".")).split(".");
+  if (fraction.replace(/0+$/, "").length > decimals) {
     throw new Error(`"${typed}" has too many decimals: ${paid.currency} has ${decimals || "none"}. Write it like ${money(paid)}.`);
   }
-  return {amount, currency: paid.currency};
+  return {amount: decimals ? `${whole}.${fraction.padEnd(decimals, "0").slice(0, decimals)}` : whole, currency: paid.currency};
 }
+
+export const isPositive = ({amount}) => Number(amount) > 0;
 
 /** Returns an amount of zero with the decimals of a currency. */
 export const zeroOf = (currency) =>

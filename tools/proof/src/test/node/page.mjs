@@ -24,17 +24,22 @@ const { orderSteps, stepOfRefund } = await import("./page-under-test/order-steps
 const { balance } = await import("./page-under-test/balance.js");
 const { because, money, parseAmount, percent, zeroOf } = await import("./page-under-test/words.js");
 const { dataOf, reasonOf } = await import("./page-under-test/event-dialog.js");
-const { mayCancel, resendHelps, windowInWords } = await import("./page-under-test/order-actions.js");
+const { resendHelps } = await import("./page-under-test/order-actions.js");
+const { mayCancel, refundInWords, windowInWords } = await import("./page-under-test/order-cancellation.js");
+const { sender } = await import("./page-under-test/changes.js");
+const { owedSum } = await import("./page-under-test/payment-actions.js");
 const { inPageWords, openedByLink } = await import("./page-under-test/refusals.js");
 const { injectedFaults, isBrokerDown } = await import("./page-under-test/status.js");
 const { withReversals } = await import("./page-under-test/reversals.js");
 const { withStuckPayments } = await import("./page-under-test/waiting.js");
 const { chosenUnits, openUnits, returnableUnits } = await import("./page-under-test/units.js");
-const { mayCancelUnits, mayReturn } = await import("./page-under-test/order-returns.js");
+const { mayCancelUnits, mayReturn, outcomeInWords } = await import("./page-under-test/order-returns.js");
 const { lastMonth } = await import("./page-under-test/exports.js");
 const { duration } = await import("./page-under-test/console/format.js");
 
 const event = (type, correlationid, millis, data) => ({ type, correlationid, time: new Date(millis).toISOString(), data });
+
+const eur = (amount) => ({ amount, currency: "EUR" });
 
 test("events are read wherever the text is cut", () => {
   const text = ": here\nid: 1-a\n\nid: 2-b\nevent: order.placed.v2\ndata: {\"a\":\ndata:1}\n\nretry: 2000\r\n\r\ndata: x\r\n\r\nid: 3-c\ndata: no end";
@@ -71,7 +76,7 @@ test("orders are counted by the second, with the time that they took", () => {
   counted.add(event("order.cancelled.v1", "a", 9_000, { reason: "BY_CUSTOMER" }));
   counted.endSecond();
   assert.deepEqual(["PLACED", "CONFIRMED", "CANCELLED"].map(counted.arrivals), [[2, 0], [1, 1], [0, 2]]);
-  assert.deepEqual([counted.rate("PLACED"), counted.latency(0.99), counted.medians()], [1, 2_000, [8, 2_000]]);
+  assert.deepEqual([counted.rate("PLACED"), counted.latency(0.99)], [1, 2_000]);
 
   counted.endSecond();
   assert.deepEqual(counted.arrivals("PLACED"), [0, 0]);
@@ -268,7 +273,7 @@ test("an amount is read as the page shows it, and an unclear one is refused", ()
     for (const text of [money(paid), money(paid).slice(0, -4), ` ${currency.toLowerCase()} ${amount}`]) assert.deepEqual(parseAmount(text, paid), paid);
   }
   const euros = { amount: "5000.00", currency: "EUR" };
-  assert.deepEqual(["2,50", "1,250"].map((it) => parseAmount(it, euros).amount), ["2.50", "1250"]);
+  assert.deepEqual(["2,50", "1,250"].map((it) => parseAmount(it, euros).amount), ["2.50", "1250.00"]);
   for (const text of ["5 USD", "1.234,50", "1,23,4", "-1", "EUR"]) assert.throws(() => parseAmount(text, euros), /Write it like 5,000.00 EUR/);
   assert.throws(() => parseAmount("1,250", { amount: "2000.000", currency: "BHD" }), /not a clear amount/);
   assert.throws(() => parseAmount("1.005", euros), /"1.005" has too many decimals: EUR has 2/);
@@ -292,7 +297,7 @@ test("an order says what became of its payment, and is on hold while the shop do
   const orders = [undefined, "REFUNDED", "CHARGED_BACK", "DISPUTED", "REFUND_FAILED"].map((reversal) => ({ status: "CONFIRMED", reversal }));
   assert.deepEqual(orders.map((it) => orderInWords(it).state), ["Confirmed", "Refunded", "Charged back", "Disputed", "Refund failed"]);
   assert.deepEqual(orders.map(isOnHold), [false, true, true, true, false]);
-  for (const shippingHold of ["REFUNDED", "DISPUTED", "UNKNOWN"]) assert.match(orderInWords({ status: "CONFIRMED", shippingHold }).next, /cannot be shipped/);
+  for (const shippingHold of ["REFUNDED", "DISPUTED", "OTHER_MODE", "UNKNOWN"]) assert.match(orderInWords({ status: "CONFIRMED", shippingHold }).next, /cannot be shipped/);
   assert.equal(orderInWords({ stage: "FULFILLED", reversal: "REFUNDED" }).state, "Fulfilled, refunded");
   assert.deepEqual(["REFUNDED", "REFUND_FAILED", "CHARGED_BACK"].map((reversal) => orderInWords({ stage: "SETTLED", reversal }).state),
     ["Cancelled", "Cancelled, refund failed", "Cancelled, charged back"]);
@@ -305,11 +310,52 @@ test("an unknown hold ends once payment-service reports no reversal to the page"
 });
 
 test("a customer can cancel a confirmed order only within its window, and is shown the deadline", () => {
-  const orders = ["2999-01-15T00:00:00Z", "2020-01-15T00:00:00Z", undefined].map((cancellableUntil) => ({ status: "CONFIRMED", cancellableUntil }));
+  const orders = ["2999-01-15T00:00:00Z", "2020-01-15T00:00:00Z", undefined].map((cancellableUntil) => ({ status: "CONFIRMED", items: [], total: eur("1.00"), cancellableUntil }));
   assert.deepEqual([...orders, { status: "PLACED" }, { status: "CANCELLED" }].map((it) => mayCancel(it, {})), [true, false, false, true, false]);
   assert.ok(orders.every((it) => mayCancel(it, { isStaff: true })));
   assert.match(orders.map((it) => windowInWords(it, {})).join("|"),
     /^You can cancel it until Jan.*2999.*\|You could cancel it until Jan.*2020.*Only support.*\|Only support can cancel it now\.$/);
+});
+
+test("only an operator is offered a cancellation that would refund kept units or withheld money", () => {
+  const order = (returned, refund) => ({
+    status: "CONFIRMED", total: eur("9.00"), items: [{ quantity: 2, shipped: 1, returned }], returns: [{ worth: eur("4.50"), refund: eur(refund) }],
+  });
+  const orders = [order(0, "4.50"), order(1, "0.00"), order(1, "4.50")];
+  assert.deepEqual(orders.map((it) => mayCancel(it, { isStaff: true })), [false, false, true]);
+  assert.ok(orders.every((it) => mayCancel(it, { isStaff: true, isOperator: true })));
+});
+
+test("a dialog states the amount that goes back, which is never more than is left", () => {
+  const outcome = (unassigned, entered, left) =>
+    outcomeInWords({ worth: eur("12.50"), unassigned: eur(unassigned) }, entered && eur(entered), { remaining: eur(left) })[1];
+  assert.equal(outcome("0.00", null, "47.30"), "12.50 EUR goes back to the customer.");
+  assert.match(outcome("45.00", null, "2.40"), /45.00 EUR has already gone back.* must enter the amount/);
+  assert.throws(() => outcome("45.00", "12.50", "2.40"), /Only 2.40 EUR is left/);
+  assert.match(outcome("45.00", "0.00", "2.40"), /^0.00 EUR goes back/);
+  assert.match(outcome("0.00", "12.51", "47.30"), /at most 12.50 EUR/);
+
+  const order = { status: "CONFIRMED", total: eur("47.30") };
+  assert.equal(refundInWords(order, { remaining: eur("2.40") }), "2.40 EUR goes back to the customer.");
+  assert.match(refundInWords({ ...order, status: "PLACED" }), /^If the payment of 47.30 EUR succeeds/);
+
+  const owed = [{ amount: eur("12.50"), actions: ["RETRY", "REPAID"] }, { amount: eur("0.50"), actions: [] }];
+  assert.deepEqual([undefined, "REPAID", "REFUND"].map((it) => owedSum({ amount: eur("47.40"), owed }, it).amount), ["13.00", "12.50", "0.00"]);
+});
+
+test("a change keeps its key and version after a lost response, and is a new one once the page shows another version", async () => {
+  const sent = [];
+  const problems = [{ status: 0, message: "No answer.", body: {} }, { status: 412, body: {} }];
+  const source = { post: (path, body, headers) => (sent.push({ body, ...headers }), problems.length ? Promise.reject(problems.shift()) : null) };
+  const dialog = (version) => sender("post", "/orders/a/fulfill", { version }, source);
+
+  await assert.rejects(dialog(3)(), /it will not be done twice/);
+  await assert.rejects(dialog(3)(), /order has changed since you opened the dialog, perhaps by your first attempt/);
+  await dialog(4)({ carrier: "DHL" });
+
+  assert.deepEqual(sent[1], sent[0]);
+  assert.deepEqual([sent[0].body, sent[0]["If-Match"], sent[2].body], [undefined, '"3"', { carrier: "DHL", expectedVersion: 4 }]);
+  assert.notEqual(sent[2]["Idempotency-Key"], sent[0]["Idempotency-Key"]);
 });
 
 test("only the units that remain are offered for a shipment, a return or a cancellation", () => {
@@ -320,7 +366,7 @@ test("only the units that remain are offered for a shipment, a return or a cance
   const allBack = { items: [line(1, 1, 0, 1)], fulfilledAt: "2027-01-01T00:00:00Z" };
   const charges = [{ kind: "SHIPPING" }, { kind: "SHIPPING", refunded: true }, { kind: "TAX" }];
   assert.deepEqual(charges.map((it) => mayReturn({ ...allBack, charges: [it] })), [true, false, false]);
-  assert.deepEqual([{ items: [line(1)] }, { items: [line(2)] }, { items: [line(2, 1)], shipments: [{}] }, allBack].map(mayCancelUnits), [false, true, true, false]);
+  assert.deepEqual([{ items: [line(1)] }, { items: [line(2)] }, { items: [line(2, 1)], shipments: [{}] }, allBack].map((it) => mayCancelUnits(it, {})), [false, true, true, false]);
 });
 
 test("a dialog sends the chosen units, and never an empty list", () => {

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 class MapController {
 
     /** Reads only the unsettled orders, through their two partial indexes. */
-    private static final String COUNTS = "select count(*) as total, %s from orders"
+    private static final String COUNTS = "select %s from orders"
                     .formatted(Stage.WAITING.stream()
                             .map(it ->
                                     "count(*) filter (where %1$s) as %2$s_count, min(updated_at) filter (where %1$s) as %2$s_since"
@@ -76,9 +76,8 @@ class MapController {
     @Introspected
     record Count(Stage stage, long orders, @Nullable Instant since) {}
 
-    /** @param total the number of unsettled orders, each of which is counted once */
     @Introspected
-    record Counts(long total, List<Count> stages) {}
+    record Counts(List<Count> stages) {}
 
     @Get("/stages")
     Counts stages(Caller caller) throws SQLException {
@@ -91,7 +90,7 @@ class MapController {
                             for (Stage stage : Stage.WAITING) {
                                 stages.add(new Count(stage, row.number(stage + "_count"), row.time(stage + "_since")));
                             }
-                            return new Counts(row.number("total"), stages);
+                            return new Counts(stages);
                         },
                         visible.values().toArray())
                 .getFirst();

@@ -1,4 +1,4 @@
-// Pauses and resumes a handler or a decider. The source has `pause` and `resume` of api.js.
+// Pauses and resumes a handler or a decider. The source has `pause` and `resume` of source.js.
 import {ask, checkbox, reasonField} from "./dialog.js";
 import {button, detail, time} from "./parts.js";
 

@@ -9,12 +9,11 @@ const NOT_SEARCHED = "The search needs the whole id. It does not see messages in
 
 const SEARCHED = "Dead letters, waiting messages and saga instances of this service.";
 
-/** Another page can pass its own text `about`, a link `back`, a `searchForm()`, and `message(it)` to show a waiting message. */
-export const searchView = (source, {parameters: {q}, link, about = SEARCHED, back, searchForm, message = (it) => messageLink(it, it.kind, link)}) => ({
+export const searchView = (source, {parameters: {q}, link}) => ({
   title: "Search",
   load: async () => (q ? source.search(q) : {deadLetters: [], waiting: [], sagas: [], warnings: []}),
   render: ({deadLetters, waiting, sagas, warnings}) => [
-    heading(q ? `Results for ${q}` : "Search", {about, back, actions: searchForm?.()}),
+    heading(q ? `Results for ${q}` : "Search", {about: SEARCHED}),
     warnings.map((warning) => notice("warn", warning)),
     deadLetters.length + waiting.length + sagas.length === 0 && card(null, empty("Nothing found", NOT_SEARCHED, "search")),
     deadLetters.length > 0 && card("Dead letters", letterTable(deadLetters, (it) => link("dead-letters", it))),
@@ -25,7 +24,7 @@ export const searchView = (source, {parameters: {q}, link, about = SEARCHED, bac
       {title: "Since", kind: "short", cell: (it) => time(it.since)},
     ], sagas, (it) => `${it.saga} ${it.key}`)),
     waiting.length > 0 && card("Waiting messages", table([
-      {title: "Message", cell: message},
+      {title: "Message", cell: (it) => messageLink(it, it.kind, link)},
       {title: "Subject", kind: "name", cell: (it) => it.subject ?? "–"},
       {title: "Status", kind: "short", cell: (it) => badge(KINDS[it.kind].status, KINDS[it.kind].tone)},
       {title: "Due or since", kind: "short", cell: (it) => time(it.time)},

@@ -36,6 +36,8 @@ final class Loyalty implements AutoCloseable {
     @Event("loyalty.points-earned.v1")
     record PointsEarned(UUID orderId, String note) {}
 
+    private static final String HANDLER = "order.confirmed.v1";
+
     /** The Authorization headers that it has received. */
     final Set<String> tokens = ConcurrentHashMap.newKeySet();
 
@@ -82,6 +84,14 @@ final class Loyalty implements AutoCloseable {
             throw new IllegalStateException("no points for " + Visit.MARKUP);
         }
         transaction.publish(new PointsEarned(order.orderId(), Visit.MARKUP));
+    }
+
+    void pause() throws InterruptedException {
+        warren.pause(HANDLER);
+    }
+
+    void resume() {
+        warren.resume(HANDLER);
     }
 
     int port() {

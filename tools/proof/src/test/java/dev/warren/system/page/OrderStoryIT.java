@@ -123,6 +123,16 @@ class OrderStoryIT {
             visit.sees("1 dead letter parked in loyalty");
             assertThat(visit.section("view")).not().containsText(Pattern.compile("None found|No parked"));
             visit.screenshots("letters-of-added-service");
+            visit.page().getByRole(AriaRole.SEARCHBOX).fill(order);
+            visit.press("Enter");
+            visit.sees(Pattern.compile("In loyalty\\s*Open its console\\s*Parked: order.confirmed.v1"));
+            assertThat(visit.section("view")).not().containsText("Nothing found");
+
+            visit.open("#/services");
+            loyalty.pause();
+            assertThat(card.locator(".badge")).hasText("Paused");
+            visit.sees("alerts", "loyalty is paused");
+            loyalty.resume();
 
             visit.open("#/orders/" + order);
             visit.sees("order-timeline", "Parked in loyalty");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Response;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.warren.edge.security.SigningSecret;
@@ -31,9 +32,12 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -146,15 +150,15 @@ class PageIT {
         assertThat(event(order, "order.placed")).hasCount(1);
         assertThat(event(order, "notification.sent.v1")).hasCount(1);
         assertThat(visit.stage("CONFIRMED")).containsText(Pattern.compile("Confirmed [1-9][\\d,]* today"));
-        // An order that has been fulfilled has left this node of the map, and therefore the figure.
+        // A fulfilled order has left this node of the map, but the figures must add up.
         var totals =
                 new Route.FulfillOptions().setContentType("application/json").setBody("""
-                {"PLACED": 9, "CONFIRMED": 7, "FULFILLED": 2, "CANCELLED": 0, "SETTLED": 0}""");
+                {"PLACED": 13, "CONFIRMED": 7, "FULFILLED": 2, "CANCELLED": 3, "SETTLED": 0}""");
         visit.page().route("**/totals?*", route -> route.fulfill(totals));
         try {
             visit.page().reload();
             assertThat(visit.stage("CONFIRMED")).containsText("Confirmed 7 today");
-            assertThat(visit.page().locator(".figures")).containsText("Confirmed7 today");
+            assertThat(visit.page().locator(".figures")).hasText("Placed13 todayConfirmed9 todayIn progress1 todayCancelled3 today");
         } finally {
             visit.page().unrouteAll();
         }
@@ -347,10 +351,12 @@ class PageIT {
         assertThat(visit.dialog()).containsText("10.00 EUR is left to refund");
         visit.press("Escape");
         visit.button("Cancel order").press("Enter");
-        assertThat(visit.dialog()).containsText("The goods have left");
+        assertThat(visit.dialog()).containsText("10.00 EUR goes back");
         visit.press("Escape");
         assertThat(visit.page().locator(":focus")).hasText("Cancel order");
-        visit.act("Cancel order");
+        visit.button("Cancel order").click();
+        visit.dialog().getByLabel("Refund the shipped units").check();
+        visit.inDialog("Cancel order").click();
         visit.sees("order-state", "Nothing is owed");
         assertThat(visit.page().locator("dt")).containsText(new String[] {"Fulfilled"});
 
@@ -463,7 +469,17 @@ class PageIT {
             guest.sees("A token is required");
             guest.isAccessible();
 
+            guest.page().getByLabel("Token").fill(tokens.reader("books", TOKEN_LIFE));
+            guest.button("Sign in").click();
+            guest.sees("This token is for the API");
+
+            String mugs = placeMugs();
+            signIn(guest, tokens.warehouse("depot", TOKEN_LIFE), "To ship");
+            aWarehouseShipsAndCorrects(guest, mugs, tokens);
+
+            signOut(guest);
             signIn(guest, tokens.support("sam", TOKEN_LIFE), "Live", "Orders", "Waiting");
+            supportCancelsOnlyTheOpenUnit(guest, mugs);
             supportHelpsWithAPaidOrder(guest, paid);
             anExpiredTokenKeepsWhatWasTyped(guest, tokens);
             supportHelpsWithAWaitingOrder(guest, register());
@@ -515,6 +531,60 @@ class PageIT {
             system.remove(secured);
         }
         system.awaitReady();
+    }
+
+    private String placeMugs() throws IOException {
+        var order = new HashMap<>(Orders.order(register(), "mug", 3, "10.00", "pm_card_visa"));
+        order.put("deliveryAddress", Map.of("name", MARKUP, "line1", "1 Elm Street", "city", "Bonn", "country", "DE"));
+        return door.post("/orders", order).expect(202).get("id").asText();
+    }
+
+    private static void aWarehouseShipsAndCorrects(Visit packer, String order, TokenSigner tokens) {
+        var refused = new ArrayList<String>();
+        Consumer<Response> noteRefusal = response -> {
+            if (response.status() == 403) {
+                refused.add(response.url());
+            }
+        };
+        packer.page().onResponse(noteRefusal);
+        packer.open("#/services");
+        assertThat(packer.row(order.substring(28))).containsText("3 × mug");
+        packer.screenshots("to-ship");
+        packer.row(order.substring(28)).locator("a").click();
+        packer.sees("order-address", "1 Elm Street");
+
+        packer.button("Ship items").click();
+        assertThat(packer.dialog()).containsText("1 Elm Street");
+        packer.dialog().getByLabel("up to 3").fill("2");
+        packer.page().evaluate("sessionStorage['warren.token'] += 'x'");
+        packer.sees("renewal", "Your session has ended");
+        packer.page().getByLabel("Token").fill(tokens.warehouse("depot", TOKEN_LIFE));
+        packer.inDialog("Sign in").click();
+        packer.inDialog("Ship items").click();
+        packer.sees("order-shipments", "2 × mug");
+        packer.button("Correct").click();
+        packer.dialog().getByLabel("Tracking number").fill("JJD-1");
+        packer.inDialog("Save tracking").click();
+        packer.sees("order-shipments", "JJD-1");
+
+        assertThat(packer.page().locator("main button")).hasText(new String[] {"Ship items", "Correct"});
+        packer.screenshots("packing");
+        packer.page().locator(".back").click();
+        packer.sees("shipped", order.substring(28));
+        packer.page().offResponse(noteRefusal);
+        assertThat(refused).isEmpty();
+    }
+
+    private static void supportCancelsOnlyTheOpenUnit(Visit support, String order) {
+        support.open("#/orders/" + order);
+        support.sees("order-timeline", Pattern.compile("Shipment corrected\\s*By depot"));
+        assertThat(support.page().locator(".heading button")).hasText(new String[] {"Cancel items"});
+        support.button("Cancel items").click();
+        support.dialog().getByLabel("up to 1").fill("1");
+        support.sees("refund-preview", "10.00 EUR goes back");
+        support.inDialog("Cancel items").click();
+        support.sees("order-payment", "Paid after refunds: 20.00 EUR");
+        assertThat(support.page().locator(".heading button")).hasCount(0);
     }
 
     /** Calls the API with the token of the page, and returns the body. */
@@ -635,6 +705,8 @@ class PageIT {
 
             support.sees("order-state", Pattern.compile("Waiting for payment-service .* The deadline is"));
             support.act("Resend request");
+            // That has raised the version, which the page may not show yet.
+            support.page().reload();
             support.act("Cancel order");
             support.sees("order-state", "Cancelled: requested by staff (sam)");
         } finally {

@@ -40,8 +40,8 @@ class PageQualityIT {
             visit.page().getByLabel("Theme").selectOption("dark");
             assertThat(visit.page().locator("html")).hasCSS("color-scheme", "dark");
             visit.open("#/live");
-            assertThat(visit.section("events").boundingBox().y)
-                    .isLessThan(visit.page().locator(".map").boundingBox().y);
+            assertThat(visit.section("tour").boundingBox().y).isLessThan(844);
+            assertThat(visit.page().locator(".map").boundingBox().y).isLessThan(844);
             checkAllViews(visit, order, "phone");
             assertThat(visit.page().locator("header").boundingBox().height).isLessThan(60);
             assertThat(visit.page().locator("#navigation .label").last().boundingBox().width)

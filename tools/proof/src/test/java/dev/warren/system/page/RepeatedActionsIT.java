@@ -58,8 +58,14 @@ class RepeatedActionsIT {
 
         actAfterLostResponse("/notes", "Add note", "Called");
         actAfterLostResponse("/resend", "Send again");
+        loseResponseOf("/notes", "Add note", "Wrote");
+        visit.dialog().locator("input").fill("Wrote back");
+        visit.inDialog("Add note").click();
+        assertThat(visit.dialog()).containsText("Your first attempt was carried out");
+        visit.press("Escape");
 
-        assertThat(shop.read("/users/" + user + "/notes").get("items")).hasSize(1);
+        assertThat(shop.read("/users/" + user + "/notes").findValuesAsText("text"))
+                .containsExactlyInAnyOrder("Called", "Wrote");
         assertThat(shop.read("/notifications?orderId=" + order).get("items")).hasSize(2);
     }
 
@@ -70,7 +76,7 @@ class RepeatedActionsIT {
         actAfterLostResponse("/refunds", "Refund", "2.50");
         assertThat(refunds(order)).containsExactly("2.50");
 
-        visit.sees("order-payment", "Paid after refunds: 22.50 EUR");
+        visit.sees("order-payment", "Completed");
         visit.act("Refund", "2.50");
         assertThat(refunds(order)).containsExactly("2.50", "2.50");
     }
@@ -102,7 +108,7 @@ class RepeatedActionsIT {
 
         visit.inDialog("Mark as fulfilled").click();
 
-        assertThat(visit.dialog()).containsText("refunded or is owed to the customer. Do not ship it");
+        assertThat(visit.dialog()).containsText("Do not ship it");
         visit.press("Escape");
         visit.sees("order-state", "cannot be shipped");
     }
@@ -140,15 +146,15 @@ class RepeatedActionsIT {
     }
 
     @Test
-    void an_order_is_found_by_its_day_as_the_page_prints_it_and_by_its_reference_with_a_number_sign()
+    void an_order_is_found_by_its_day_as_the_page_prints_it_and_by_its_reference_as_people_write_it()
             throws IOException {
         var request = new HashMap<>(Orders.order(user, "book", 1, "25.00", "pm_card_visa"));
-        request.put("reference", "10042");
+        request.put("reference", "CART-10042");
         String order = shop.post("/orders", request).expect(202).get("id").asText();
         visit.open("#/orders/" + order);
         String day = visit.page().locator(".heading .muted").textContent().replaceAll(".* placed |, [\\d:]{8}$", "");
 
-        for (String text : List.of(day, "#10042")) {
+        for (String text : List.of(day, "#CART-10042", "10042")) {
             visit.open("#/orders?stage=CANCELLED");
             visit.page().getByRole(AriaRole.SEARCHBOX).fill(text);
             visit.press("Enter");
@@ -216,6 +222,12 @@ class RepeatedActionsIT {
     }
 
     private void actAfterLostResponse(String path, String action, String... typed) {
+        loseResponseOf(path, action, typed);
+        visit.inDialog(action).click();
+        assertThat(visit.page().locator("dialog")).hasCount(0);
+    }
+
+    private void loseResponseOf(String path, String action, String... typed) {
         Visit.loseNextResponse(visit.page(), path);
         visit.button(action).click();
         for (String text : typed) {
@@ -223,8 +235,6 @@ class RepeatedActionsIT {
         }
         visit.inDialog(action).click();
         assertThat(visit.dialog()).containsText("Try again: it will not be done twice");
-        visit.inDialog(action).click();
-        assertThat(visit.page().locator("dialog")).hasCount(0);
     }
 
     private List<String> refunds(String order) {

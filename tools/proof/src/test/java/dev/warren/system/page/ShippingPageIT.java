@@ -12,6 +12,7 @@ import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -110,8 +111,8 @@ class ShippingPageIT {
 
     private void returnOneMug() {
         visit.button("Return items").click();
-        assertThat(visit.dialog()).containsText("40.46 EUR of 40.46 EUR is left to refund");
         field("(mug), up to 2").fill("1");
+        assertThat(visit.dialog()).containsText("11.90 EUR goes back to the customer");
         visit.screenshots("return-dialog");
         confirmAfterLostResponse("/returns", "Return items");
         visit.sees("order-returns", "Returned: 1 × ");
@@ -122,6 +123,7 @@ class ShippingPageIT {
         visit.button("Cancel items").click();
         field("(mug), up to 1").fill("1");
         field("Refund Shipping").check();
+        assertThat(visit.dialog()).containsText("16.66 EUR goes back to the customer");
         confirm("Cancel items");
         visit.sees("order-state", "Fulfilled");
         visit.sees("order-items", "2 shipped · 1 cancelled · 1 returned");
@@ -130,23 +132,83 @@ class ShippingPageIT {
     }
 
     @Test
-    void an_operator_learns_that_another_has_entered_the_return_since_the_dialog_was_opened() throws IOException {
-        String order = openPaidOrder();
-        visit.act("Mark as fulfilled");
+    void no_dialog_acts_on_an_order_that_has_changed_since_it_was_opened() throws IOException {
+        String path = "/orders/" + openPaidOrder();
+
+        isRefusedAfter(() -> move(path, "2 Oak Lane"), "Change address", "Save address");
+        visit.sees("order-address", "2 Oak Lane");
+        isRefusedAfter(() -> move(path, "3 Ash Road"), "Mark as fulfilled", "Mark as fulfilled");
+        visit.sees("order-address", "3 Ash Road");
+        isRefusedAfter(() -> change(path, "/fulfill", Map.of("carrier", "DHL")), "Cancel order", "Cancel order");
+        isRefusedAfter(
+                () -> shop.put(path + "/shipments/1", Map.of("carrier", "UPS")).expect(202), "Correct", "Save tracking");
+        visit.sees("order-shipments", "UPS");
+        var oneMug = Map.<String, Object>of("items", List.of(Map.of("line", 1, "quantity", 1)), "restock", false);
+        isRefusedAfter(
+                () -> {
+                    field("(mug), up to 3").fill("1");
+                    return change(path, "/returns", oneMug);
+                },
+                "Return items",
+                "Return items");
+
+        assertThat(shop.read(path).get("status").asText()).isEqualTo("CONFIRMED");
+        assertThat(shop.read(path).get("returns")).hasSize(1);
+    }
+
+    private interface OtherChange {
+        Object make() throws IOException;
+    }
+
+    private void isRefusedAfter(OtherChange other, String action, String confirmation) throws IOException {
+        visit.button(action).click();
+        other.make();
+        visit.inDialog(confirmation).click();
+        assertThat(visit.dialog()).containsText("This order has changed since you opened the dialog, so nothing");
+        visit.press("Escape");
+    }
+
+    private Object move(String order, String street) throws IOException {
+        return shop.put(order + "/address", Map.of("name", "Ada", "line1", street, "city", "Berlin", "country", "DE"))
+                .expect(202);
+    }
+
+    private Object change(String order, String action, Map<String, Object> fields) throws IOException {
+        var body = new HashMap<>(fields);
+        body.put("expectedVersion", shop.read(order).get("version"));
+        return shop.post(order + action, body, Map.of("Idempotency-Key", "other" + action))
+                .expect(202);
+    }
+
+    @Test
+    void after_a_refund_by_amount_goods_and_money_leave_only_by_an_operators_choice() throws IOException {
+        openPaidOrder();
+        visit.act("Refund", "36");
+        visit.sees("order-state", "On hold");
+        assertThat(visit.button("Ship items")).hasCount(0);
+        visit.button("Ship anyway").click();
+        confirm("Ship anyway");
+
         visit.button("Return items").click();
         field("(mug), up to 3").fill("1");
-        var same = Map.of(
-                "items", List.of(Map.of("line", 1, "quantity", 1)),
-                "restock", false,
-                "expectedVersion", shop.read("/orders/" + order).get("version"));
-        shop.post("/orders/" + order + "/returns", same, Map.of("Idempotency-Key", "other"))
-                .expect(202);
-
+        visit.sees("refund-preview", "36.00 EUR has already gone back");
         visit.inDialog("Return items").click();
+        assertThat(visit.dialog()).containsText("so nothing was done. An operator must enter the amount");
+        field("another amount").fill("2");
+        visit.sees("refund-preview", "2.00 EUR goes back");
+        confirm("Return items");
+        visit.sees("order-returns", "refund of 2.00 EUR · worth 11.90 EUR");
+        visit.sees("order-payment", "Paid after refunds: 2.46 EUR");
 
-        assertThat(visit.dialog()).containsText("This order has changed");
-        visit.press("Escape");
-        assertThat(shop.read("/orders/" + order).get("returns")).hasSize(1);
+        visit.button("Cancel order").click();
+        assertThat(visit.dialog()).containsText("2.46 EUR goes back");
+        visit.inDialog("Cancel order").click();
+        assertThat(visit.dialog()).containsText("The customer keeps shipped units, so nothing was done");
+        field("Refund the shipped units").check();
+        field("that returns have withheld").check();
+        visit.screenshots("cancel-dialog");
+        confirm("Cancel order");
+        visit.sees("order-payment", "Paid after refunds: 0.00 EUR");
     }
 
     @Test

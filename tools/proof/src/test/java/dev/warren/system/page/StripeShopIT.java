@@ -32,9 +32,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,6 +59,7 @@ class StripeShopIT {
     private static final String REFUNDED = "Your refund is on its way";
 
     private final List<String> orders = new ArrayList<>();
+    private final Set<String> requested = new HashSet<>();
     private Rig system;
     private Edge door;
     private String user;
@@ -96,6 +99,7 @@ class StripeShopIT {
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
         visit = Chromium.visit(rig.service("order-service"), Chromium.calmDesktop());
+        visit.page().onRequest(request -> requested.add(request.url()));
     }
 
     @AfterAll
@@ -121,6 +125,7 @@ class StripeShopIT {
                         .count("payment-service", "select count(*) from payments where payments::text like '%secret%'"))
                 .isZero();
         assertThat(visit.complaints()).isEmpty();
+        assertThat(requested).noneMatch(it -> it.endsWith("/simulated-provider"));
     }
 
     /** What {@code check} does. */
@@ -171,6 +176,11 @@ class StripeShopIT {
         assertThat(visit.row(order.substring(28)).textContent())
                 .contains("Waiting for the customer")
                 .doesNotContain("bank");
+        visit.page().setViewportSize(360, 800);
+        var row = visit.row(order.substring(28)).boundingBox();
+        var badge = visit.row(order.substring(28)).locator(".badge").boundingBox();
+        visit.page().setViewportSize(1440, 900);
+        assertThat(row.x + row.width - badge.x - badge.width).isGreaterThan(16);
 
         door.put(payment + "/method", Map.of("paymentMethod", "pm_card_visa")).expect(202);
 
@@ -302,7 +312,7 @@ class StripeShopIT {
         String order = place(user, "pm_card_refundFail");
         ends(order, "Confirmed", CONFIRMED);
         door.post("/orders/" + order + "/fulfill").expect(202);
-        door.post("/orders/" + order + "/cancel").expect(202);
+        door.post("/orders/" + order + "/cancel", Map.of("refundShipped", true)).expect(202);
         decide(payment(order, "/status", "REFUNDED"), "/refunds/0/reference", false);
 
         visit.sees("Cancelled, refund failed");
@@ -403,7 +413,9 @@ class StripeShopIT {
 
         decide(payment, "/refunds/0/reference", false);
         visit.open("#/waiting");
-        visit.row("A refund failed").locator("a[href$='%s']".formatted(order)).click();
+        Locator failed = visit.row(order.substring(28));
+        assertThat(failed.textContent()).contains("A refund failed", "7.50 EURof 20.00 EUR");
+        failed.locator("a").click();
         visit.sees("order-state", "Refund failed");
         visit.act("Retry");
         payment(order, "/refunds/1/status", "SUCCEEDED");
@@ -415,6 +427,27 @@ class StripeShopIT {
         visit.sees("Payment refunded");
         visit.sees("order-payment", Pattern.compile("pi_\\w+Refunded"));
         visit.screenshot("refunds");
+    }
+
+    @Test
+    void an_operator_decides_about_a_returns_refund_that_was_cancelled_at_stripe() throws IOException {
+        String order = place(user, "pm_card_pendingRefund");
+        ends(order, "Confirmed", CONFIRMED);
+        visit.act("Mark as fulfilled");
+        visit.button("Return items").click();
+        visit.dialog().getByLabel("up to 1").fill("1");
+        visit.inDialog("Return items").click();
+        String payment = payment(order, "/refunds/0/status", "PENDING");
+        system.stripe()
+                .books()
+                .cancelRefund(door.read(payment).at("/refunds/0/reference").asText());
+
+        visit.sees("order-payment", Pattern.compile("Owed: 20.00 EUR\\s*The refund was cancelled at the provider"));
+        visit.screenshot("owed");
+        visit.act("Decide", "0");
+
+        assertThat(door.read(payment).get("owed")).isEmpty();
+        assertThat(door.read(payment).get("refunds")).hasSize(1);
     }
 
     @Test
