@@ -50,8 +50,12 @@ public record Call(long number, String client, Instant askedAt, Request request,
     /** {@code POST /orders/{id}/fulfill} with a shipment. */
     public record Ship(UUID orderId, String key) implements Shipping {}
 
-    /** {@code POST /orders/{id}/returns}. */
-    public record Return(UUID orderId, String key) implements Request {}
+    /**
+     * {@code POST /orders/{id}/returns}.
+     *
+     * @param namesRefund whether the request has {@code refund}, which can be less than the units' worth
+     */
+    public record Return(UUID orderId, String key, boolean namesRefund) implements Request {}
 
     /** {@code PUT /orders/{id}/address} or {@code PUT /orders/{id}/shipments/{number}}. */
     public record Correct(UUID orderId) implements Request {}

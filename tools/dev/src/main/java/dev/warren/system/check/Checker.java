@@ -80,7 +80,8 @@ public final class Checker {
             new Rule(Invariant.I15, Set.of(SYSTEM), INSTANCES, Processes::registry),
             new Rule(Invariant.I16, Set.of(SYSTEM), RESOURCES, Processes::resources),
             new Rule(Invariant.I17, Set.of(ORDER), EVENTS, Cancellations::truthful),
-            new Rule(Invariant.I18, Set.of(ORDER), EVENTS, Fulfillments::paidFor),
+            // No event shows that an operator shipped despite a hold, and a recorded client never does.
+            new Rule(Invariant.I18, Set.of(ORDER), CALLS, Fulfillments::paidFor),
             new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEvents),
             new Rule(Invariant.I19, Set.of(ORDER), EVENTS, RefundClaims::ofEmails),
             new Rule(Invariant.I20, Set.of(ORDER), NOTHING_MORE, FreeOrders::withoutMoney),

@@ -48,6 +48,9 @@ final class Facts {
     /** Orders whose operators had them say their request again. */
     private final Set<UUID> resent = new HashSet<>();
 
+    /** Orders with a return whose refund an operator may have chosen. */
+    private final Set<UUID> withNamedRefund = new HashSet<>();
+
     Facts(Evidence evidence) {
         this.evidence = evidence;
         var poison = evidence.traffic().poison().stream()
@@ -77,6 +80,9 @@ final class Facts {
             }
             if (!(call.outcome() instanceof Call.Fail)) {
                 requested.merge(call.request(), call.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                if (call.request() instanceof Call.Return it && it.namesRefund()) {
+                    withNamedRefund.add(it.orderId());
+                }
                 if (call.request() instanceof Call.Shipping it) {
                     shipping.computeIfAbsent(it.orderId(), order -> new ArrayList<>())
                             .add(call);
@@ -85,6 +91,11 @@ final class Facts {
         });
         lives.values().forEach(life -> life.sort(Comparator.comparingLong(Event::sequence)));
         payments.values().forEach(life -> life.sort(Comparator.comparingLong(Event::sequence)));
+    }
+
+    /** Without a record of the clients' requests, any return may have named its refund. */
+    boolean mayHaveNamedRefund(UUID order) {
+        return evidence.calls().isEmpty() || withNamedRefund.contains(order);
     }
 
     static String noun(Event event) {

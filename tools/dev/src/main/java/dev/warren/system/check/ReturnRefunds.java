@@ -4,6 +4,7 @@ import dev.warren.system.check.Ledger.Order;
 import dev.warren.system.check.Ledger.Payment;
 import dev.warren.system.check.Violation.Findings;
 import java.math.BigInteger;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class ReturnRefunds {
                     .map(Traffic.Event::contentsOrNone)
                     .toList();
             if (!returns.isEmpty()) {
-                compareWithTotal(order, returns, found);
+                compareWithTotal(order, returns, facts.mayHaveNamedRefund(order.id()), found);
                 compareWithLines(order, facts.linesOf(order.id()), returns, found);
             }
             Payment payment = payments.get(order.id());
@@ -39,7 +40,7 @@ final class ReturnRefunds {
     }
 
     /** An operator can choose a smaller refund, and what Stripe cannot represent is carried over to the next return. */
-    private static void compareWithTotal(Order order, List<Contents> returns, Findings found) {
+    private static void compareWithTotal(Order order, List<Contents> returns, boolean mayBeLess, Findings found) {
         long worth = returns.stream()
                 .flatMap(it -> it.units().stream())
                 .mapToLong(Contents.Units::amount)
@@ -48,10 +49,17 @@ final class ReturnRefunds {
         if (worth > order.total().minor()) {
             found.add("amount of the returned units of order", order.id(), "at most " + order.total(), worth);
         }
-        if (refunds > worth) {
-            found.add(
-                    "refunds in the returns of order", order.id(), "at most the %s of their units".formatted(worth), refunds);
+        boolean isLess = refunds <= worth - stepAtStripe(order.total().currency());
+        if (refunds > worth || (isLess && !mayBeLess)) {
+            found.add("refunds in the returns of order", order.id(), "the %s of their units".formatted(worth), refunds);
         }
+    }
+
+    private static int stepAtStripe(String currency) {
+        if (currency.equals("MGA")) {
+            return 100;
+        }
+        return Currency.getInstance(currency).getDefaultFractionDigits() > 2 ? 10 : 1;
     }
 
     /** A line's share of added tax is only bounded here. The total is exact once everything is returned. */

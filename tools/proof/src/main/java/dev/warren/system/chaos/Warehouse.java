@@ -112,11 +112,11 @@ final class Warehouse {
         }
         amend(new Call.Ship(order, "part"), Map.of("trackingNumber", "1", "items", oneUnitOf(1)));
         put(order, "shipments/1", Map.of("carrier", "DHL", "trackingNumber", "2"));
-        amend(new Call.Return(order, "broken"), Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
-        amend(new Call.Return(order, "sold-out"), Map.of("items", oneUnitOf(2), "shipped", false, "restock", true));
+        takeBack(order, "broken", Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
+        takeBack(order, "sold-out", Map.of("items", oneUnitOf(2), "shipped", false, "restock", true));
         amend(new Call.Ship(order, "rest"), Map.of("trackingNumber", "3"));
         // A client that has missed the response repeats a return.
-        amend(new Call.Return(order, "broken"), Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
+        takeBack(order, "broken", Map.of("items", oneUnitOf(1), "shipped", true, "restock", false));
     }
 
     private static List<Map<String, Integer>> oneUnitOf(int line) {
@@ -127,11 +127,17 @@ final class Warehouse {
         amend(request, request.orderId(), "fulfill", request.key(), fields);
     }
 
-    private void amend(Call.Return request, Map<String, Object> fields) throws IOException {
-        amend(request, request.orderId(), "returns", request.key(), fields);
+    /** If money has gone back without naming units, they take it as paid for these. */
+    private void takeBack(UUID order, String key, Map<String, Object> fields) throws IOException {
+        Answer plain = amend(new Call.Return(order, key, false), order, "returns", key, fields);
+        if (plain.body().path("code").asText().equals("REFUND_REQUIRED")) {
+            var body = new HashMap<>(fields);
+            body.put("refund", euros("0.00"));
+            amend(new Call.Return(order, key, true), order, "returns", key, body);
+        }
     }
 
-    private void amend(Call.Request request, UUID order, String route, String key, Map<String, Object> fields)
+    private Answer amend(Call.Request request, UUID order, String route, String key, Map<String, Object> fields)
             throws IOException {
         JsonNode version = orders.get("/orders/" + order).body().path("version");
         if (!version.isNumber()) {
@@ -139,7 +145,8 @@ final class Warehouse {
         }
         var body = new HashMap<>(fields);
         body.put("expectedVersion", version.asLong());
-        record(request, () -> orders.post("/orders/" + order + "/" + route, body, Map.of("Idempotency-Key", key)));
+        return record(
+                request, () -> orders.post("/orders/" + order + "/" + route, body, Map.of("Idempotency-Key", key)));
     }
 
     /** Unlike the customers' orders, it has a language, an address, and both included and added tax. */

@@ -10,7 +10,12 @@ import dev.warren.events.Provider;
 import dev.warren.events.Tracking;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
+import dev.warren.orders.saga.OrderInput.CancelOrder;
+import dev.warren.orders.saga.OrderInput.CorrectShipment;
+import dev.warren.orders.saga.OrderInput.FulfillOrder;
+import dev.warren.orders.saga.OrderInput.ReturnItems;
 import dev.warren.orders.saga.OrderInput.ReturnTerms;
+import dev.warren.orders.saga.OrderInput.Ship;
 import dev.warren.orders.saga.OrderInput.Units;
 import dev.warren.orders.saga.Submission;
 import dev.warren.payments.domain.Payment;
@@ -140,7 +145,7 @@ final class Clerks {
     }
 
     private void act(Order order, Desk desk, Shop world, Process<OrderId, Order, OrderInput, Void> edge) {
-        Request request = choose(order, desk);
+        Request request = choose(order, desk, world);
         desk.correctsEarly = false;
         desk.remaining--;
         // The shipping hold is checked in the HTTP layer, which a world lacks. The chaos run covers it.
@@ -158,7 +163,7 @@ final class Clerks {
         });
     }
 
-    private Request choose(Order order, Desk desk) {
+    private Request choose(Order order, Desk desk, Shop world) {
         if (desk.correctsEarly) {
             return changeAddress(order);
         }
@@ -172,23 +177,42 @@ final class Clerks {
         String key = "key-" + requests;
         var tracking = new Tracking("DHL", "parcel-" + requests, null);
         long version = order.progress().sequence();
+        Long stated = oneIn(4) ? null : version;
+        Submission any = Submission.of(null, stated);
         return switch (isPacking ? 6 : random.nextInt(16)) {
             case 0 -> changeAddress(order);
-            case 1 -> new Request(new Call.Cancel(id.value()), new OrderInput.CancelOrder(id));
-            case 2 -> new Request(new Call.Fulfill(id.value()), new OrderInput.FulfillOrder(id));
-            case 3 -> new Request(new Call.Ship(id.value(), key), new OrderInput.Ship(id, null, tracking, Submission.of(key, null)));
+            case 1 -> new Request(new Call.Cancel(id.value()), new CancelOrder(id, !oneIn(4), !oneIn(4), any));
+            case 2 -> new Request(new Call.Fulfill(id.value()), new FulfillOrder(id, any));
+            case 3 ->
+                new Request(new Call.Ship(id.value(), key), new Ship(id, null, tracking, Submission.of(key, stated)));
             case 4, 5 ->
                 new Request(
-                        new Call.Correct(id.value()),
-                        new OrderInput.CorrectShipment(id, 1 + random.nextInt(2), tracking));
+                        new Call.Correct(id.value()), new CorrectShipment(id, 1 + random.nextInt(2), tracking, any));
             case 6, 7, 8, 9 ->
                 new Request(
-                        new Call.Ship(id.value(), key), new OrderInput.Ship(id, units(order), tracking, Submission.of(key, version)));
-            default ->
-                new Request(
-                        new Call.Return(id.value(), key),
-                        new OrderInput.ReturnItems(id, units(order), oneIn(2), oneIn(2) ? null : Boolean.valueOf(oneIn(2)), null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of(key, version)));
+                        new Call.Ship(id.value(), key),
+                        new Ship(id, units(order), tracking, Submission.of(key, version)));
+            default -> takeBack(order, key, world);
         };
+    }
+
+    /** They refund nothing for an exchange, nor usually if money has gone back without naming units. */
+    private Request takeBack(Order order, String key, Shop world) {
+        Money zero = Money.zero(order.purchase().total().getCurrencyUnit());
+        Payment payment = world.tables.payments.rows.get(order.id());
+        Payment.Captured captured = payment == null ? null : payment.captured();
+        Money unassigned = captured == null ? zero : captured.unassigned();
+        boolean namesRefund = unassigned.isPositive() ? !oneIn(4) : oneIn(8);
+        return new Request(
+                new Call.Return(order.id().value(), key, namesRefund),
+                new ReturnItems(
+                        order.id(),
+                        units(order),
+                        oneIn(2),
+                        oneIn(2) ? null : Boolean.valueOf(oneIn(2)),
+                        namesRefund ? zero : null,
+                        new ReturnTerms(Provider.STRIPE, true, unassigned),
+                        Submission.of(key, order.progress().sequence())));
     }
 
     private Request changeAddress(Order order) {

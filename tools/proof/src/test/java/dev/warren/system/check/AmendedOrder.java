@@ -75,7 +75,7 @@ final class AmendedOrder {
         var contents = new Contents(
                 List.of(), ++returns, List.of(units), !units.shipped(), units.amount(), stock(open, removed));
         Event event = publish("order.items-returned.v1", contents);
-        accept(new Call.Return(order.id(), "return-" + returns), event);
+        accept(new Call.Return(order.id(), "return-" + returns, false), event);
         return event;
     }
 

@@ -198,10 +198,14 @@ class AmendmentChecksTest {
     }
 
     @Test
-    void the_refund_of_a_return_is_at_most_what_its_units_are_worth() {
+    void the_refund_of_a_return_is_what_its_units_are_worth_unless_its_request_names_less() {
         Event returned = mugs.publishReturn(new Contents.Units(1, 1, false, 500), 3, 0);
         change(run.events, returned::equals, it -> with(it, "contents", with(it.contents(), "refund", 499L)));
         mugs.refund("return-1-1", 499);
+        assertThat(violations()).containsExactly(I22);
+
+        var named = new Call.Return(mugs.order.id(), "return-1", true);
+        change(run.calls, it -> it.request() instanceof Call.Return, it -> with(it, "request", named));
         assertThat(violations()).isEmpty();
 
         change(

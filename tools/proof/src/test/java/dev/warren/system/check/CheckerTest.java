@@ -71,7 +71,7 @@ class CheckerTest {
                 all.resources());
         assertThat(Checker.check(less)).isEmpty();
         assertThat(Checker.unknown(less))
-                .containsOnlyKeys(Invariant.I1, Invariant.I2, Invariant.I13, Invariant.I14)
+                .containsOnlyKeys(Invariant.I1, Invariant.I2, Invariant.I13, Invariant.I14, Invariant.I18)
                 .containsEntry(Invariant.I1, "a record of the clients' requests");
     }
 

@@ -41,12 +41,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
-import org.joda.money.MoneyUtils;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs random shipments, returns, refunds by amount and cancellations of random orders through the deciders of
- * order-service and payment-service, against a model that counts each unit and each amount.
+ * Runs random shipments, returns and cancellations of orders with random prices, discounts and taxes through the
+ * deciders of order-service and payment-service, against a model that counts each unit and each cent.
+ * {@code PeopleTest} covers stale readings, and money that goes back without units.
  */
 class AnyReturnsTest {
 
@@ -77,13 +77,11 @@ class AnyReturnsTest {
         private final int[] atCustomer;
         private final int[] removed;
         private boolean hasShipped;
-        private Money goodwill;
 
         Run(SplittableRandom random) {
             this.random = random;
             currency = CurrencyUnit.of(List.of("JPY", "EUR", "KWD").get(random.nextInt(3)));
             provider = random.nextBoolean() ? Provider.STRIPE : Provider.SIMULATED;
-            goodwill = Money.zero(currency);
             goods = random.nextInt(1, 5);
             lines = randomLines();
             order = new PaidOrder(lines, random);
@@ -128,16 +126,14 @@ class AnyReturnsTest {
                 check();
             }
             if (random.nextInt(3) == 0) {
-                order.submit(new CancelOrder(ID));
+                order.submit(new CancelOrder(ID, true, false, Submission.PLAIN));
                 Arrays.fill(open, 0);
             } else {
                 returnEverything();
             }
             order.deliverAll();
             check();
-            Money owed = order.state instanceof Order.Cancelled
-                    ? total()
-                    : MoneyUtils.min(total(), claimed().plus(goodwill));
+            Money owed = order.state instanceof Order.Cancelled ? total() : claimed();
             assertThat(paidBack()).isEqualTo(owed);
             accepted.forEach(it -> assertThat(order.submit(it)).isInstanceOf(Ignored.class));
             assertThat(order.published.stream().mapToLong(PublishedEvent::sequence))
@@ -148,30 +144,21 @@ class AnyReturnsTest {
         private void step() {
             int i = random.nextInt(goods);
             int quantity = random.nextInt(1, 4);
-            switch (random.nextInt(11)) {
+            switch (random.nextInt(10)) {
                 case 0 -> fulfill();
                 case 1, 2, 3 -> ship(i, quantity);
                 case 4, 5, 6 -> takeBack(i, quantity);
-                case 7 -> refund(money(1, 999));
                 default -> cancel(i, quantity);
             }
         }
 
-        private void refund(Money amount) {
-            boolean remains = !paidBack().plus(amount).isGreaterThan(total());
-            assertThat(order.refund(amount)).isEqualTo(remains);
-            goodwill = remains ? goodwill.plus(amount) : goodwill;
-        }
-
         private void fulfill() {
-            order.submit(new FulfillOrder(ID));
+            order.submit(new FulfillOrder(ID, Submission.of(null, order.version())));
             IntStream.range(0, goods).forEach(i -> send(i, open[i]));
         }
 
         private void ship(int i, int quantity) {
-            if (submit(
-                    new Ship(ID, units(i, quantity), Tracking.NONE, Submission.of("key-" + order.version(), order.version())),
-                    quantity <= open[i])) {
+            if (submit(new Ship(ID, units(i, quantity), Tracking.NONE, submission()), quantity <= open[i])) {
                 send(i, quantity);
             }
         }
@@ -201,7 +188,12 @@ class AnyReturnsTest {
         }
 
         private OrderInput aReturn(boolean shipped, boolean restock, int i, int quantity) {
-            return new ReturnItems(ID, units(i, quantity), restock, shipped, null, new ReturnTerms(provider, true, null), Submission.of("key-" + order.version(), order.version()));
+            var terms = new ReturnTerms(provider, true, Money.zero(currency));
+            return new ReturnItems(ID, units(i, quantity), restock, shipped, null, terms, submission());
+        }
+
+        private Submission submission() {
+            return Submission.of("key-" + order.version(), order.version());
         }
 
         private static List<Units> units(int i, int quantity) {

@@ -29,6 +29,7 @@ import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderSaga;
 import dev.warren.payments.domain.Answer;
+import dev.warren.orders.saga.Submission;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
@@ -249,9 +250,9 @@ enum Mutant {
             state,
             state != null && input instanceof OrderInput.ReturnItems it
                     ? Tampered.with(
-                            Tampered.with(it, "key", "at-" + state.progress().sequence()),
-                            "expectedVersion",
-                            state.progress().sequence())
+                            it,
+                            "submission",
+                            Submission.of("at-" + state.progress().sequence(), state.progress().sequence()))
                     : input,
             now))),
     FORGETS_EARLIER_RETURNS(orders((decider, state, input, now) ->

@@ -39,7 +39,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import org.joda.money.Money;
 
 /**
@@ -102,11 +101,6 @@ final class PaidOrder {
         if (event instanceof ItemsReturned || event instanceof OrderCancelled) {
             inFlight.add(PAYMENTS.toInput(event, it.sequence()));
         }
-    }
-
-    /** Returns whether payment-service accepts the refund by amount. */
-    boolean refund(Money amount) {
-        return pay(new PaymentInput.RefundAsked(ID, new UUID(0, random.nextLong()), amount)) instanceof Decided;
     }
 
     /** Delivers some of the waiting inputs to the payment. */
