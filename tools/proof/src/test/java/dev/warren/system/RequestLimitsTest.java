@@ -30,6 +30,7 @@ class RequestLimitsTest {
             // Looked up in a list.
             "OrderRequest.deliveryCountry",
             "AddressRequest.country",
+            "AddressChange.country",
             // Parsed as a time.
             "NewPrice.from",
             "NewPrice.until",

@@ -153,6 +153,7 @@ public final class Up implements Callable<Integer> {
             PreviousStart previous = fresh ? PreviousStart.NONE : PreviousStart.load(home);
             State before = withOptions(fresh ? State.NOTHING : stored, runs, previous);
             ChosenPorts ports = choosePorts(before);
+            Approvers.checkBeforeBuild(System.getenv(), previous, with, without);
             List<Service> guests = new AddedServices(previous.folders(home), before.guests())
                     .choose(with, without, folder -> buildUnlessRunning(folder, before));
             State next = before.with(guests).with(ports);

@@ -97,7 +97,7 @@ class UnreadFieldsIT {
                 }
             }
         }
-        assertThat(withoutFields).map(Operation::toString).contains("POST /orders/{id}/cancel");
+        assertThat(withoutFields).map(Operation::toString).contains("POST /orders/{id}/resend");
         responses.assertAll();
     }
 
