@@ -1,6 +1,7 @@
 package dev.warren.payments.http;
 
 import dev.warren.edge.caching.Conditional;
+import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.caching.UnlessKnown;
 import dev.warren.edge.idempotency.Idempotent;
 import dev.warren.edge.paging.Days;
@@ -47,7 +48,9 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import io.micronaut.security.annotation.Secured;
 import io.swagger.v3.oas.annotations.headers.Header;
+import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -135,8 +138,14 @@ class PaymentController {
      */
     @Post("/{id}/retry")
     @Consumes(MediaType.ALL)
+    @RequestBody(
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = PaymentVersion.class)))
     @Secured(Roles.OPERATOR)
     @Idempotent
+    @UnlessChanged
     @ApiResponse(
             responseCode = "202",
             description = "The retry is accepted. Poll the URL in the Location header for the result.",
@@ -146,7 +155,6 @@ class PaymentController {
             description = "The payment is not UNRESOLVED and has no failed refund, or has another version"
                     + " (`PAYMENT_CHANGED`). The retry needs a version if other money has gone back that may have paid"
                     + " for the failed refund (`VERSION_REQUIRED`).")
-    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<?>> retryPayment(
             HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
         Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
@@ -163,15 +171,20 @@ class PaymentController {
      */
     @Post("/{id}/repaid")
     @Consumes(MediaType.ALL)
+    @RequestBody(
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = PaymentVersion.class)))
     @Secured(Roles.OPERATOR)
     @Idempotent
+    @UnlessChanged
     @ApiResponse(responseCode = "202", description = "The repayment is recorded.", useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "409",
             description = "The payment owes the customer no failed or cancelled refund, or has another version"
                     + " (`PAYMENT_CHANGED`). The request needs a version if the payment has owed several refunds or"
                     + " amounts (`VERSION_REQUIRED`).")
-    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(
             HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
         Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
@@ -200,6 +213,7 @@ class PaymentController {
     @Post("/{id}/decisions")
     @Secured(Roles.OPERATOR)
     @Idempotent
+    @UnlessChanged
     @ApiResponse(
             responseCode = "202",
             description = "The decision is recorded, and its refund will be requested.",
@@ -209,7 +223,6 @@ class PaymentController {
             responseCode = "409",
             description = "The item needs no decision now, the refund exceeds it, or the payment has another version"
                     + " (`PAYMENT_CHANGED`).")
-    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<PaymentSummary>> decideOnOwedMoney(
             HttpRequest<?> http, String id, @Body @Valid NewDecision body, Caller caller) throws SQLException {
         requireSupported("refund", body.refund());
@@ -280,6 +293,7 @@ class PaymentController {
     @Post("/{id}/refunds")
     @Secured(Roles.OPERATOR)
     @Idempotent
+    @UnlessChanged
     @ApiResponse(
             responseCode = "202",
             description = "The refund will be requested.",
@@ -290,7 +304,6 @@ class PaymentController {
             description =
                     "The amount exceeds what remains, the payment cannot be refunded in its current status"
                             + " (for example, it is disputed), the idempotency key was used for a different amount, or the payment has another version or remaining amount than expected (`PAYMENT_CHANGED`).")
-    @ApiResponse(responseCode = "412", description = "The payment has another version than `If-Match` names.")
     CompletionStage<HttpResponse<PaymentSummary>> refundPayment(
             HttpRequest<?> http, String id, @Body NewRefund body, Caller caller) throws SQLException {
         requireSupported("amount", body.amount());
