@@ -100,9 +100,9 @@ final class Comparison {
         }
     }
 
-    /** Returns null unless the intent is paid and undisputed, and no other order has adopted it. */
+    /** Returns null unless the intent is paid and can be refunded, and no other order has adopted it. */
     private @Nullable Money refundable() {
-        return isPaid() && orderId.equals(intent.order()) && !atStripe.hasOpenDispute() ? left() : null;
+        return isPaid() && orderId.equals(intent.order()) && !atStripe.blocksRefunds() ? left() : null;
     }
 
     private void recorded(StoredOrder order, StoredPayment payment) {
