@@ -47,8 +47,8 @@ final class Schemas {
             Map.entry("CustomerData", Set.of("notes")),
             Map.entry("PaymentSummary", Set.of("capturedAt")),
             Map.entry("Price", Set.of("name", "taxRate")),
-            Map.entry("Refund", Set.of("requestedBy")),
-            Map.entry("RefundSummary", Set.of("requestedBy")),
+            Map.entry("Refund", Set.of("requestedBy", "repaidBy")),
+            Map.entry("RefundSummary", Set.of("requestedBy", "repaidBy")),
             Map.entry("UserOrders.Credit", Set.of("limit", "available")),
             Map.entry("UserView.CreditView", Set.of("limit", "available")));
 
