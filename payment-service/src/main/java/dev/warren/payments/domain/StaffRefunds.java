@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.joda.money.MoneyUtils;
@@ -121,8 +122,8 @@ record StaffRefunds(Refunds refunds) {
         List<Money> owed = repayable(it);
         Money amount = Money.total(owed);
         if (!sender.version().isStated() && (owed.size() > 1 || mayHaveOwedOther(it, amount))) {
-            return Decision.reject(("%s: the payment of order %s owes %s, but has owed other refunds or amounts. Check"
-                            + " that you have paid this much, and send the request with expectedVersion")
+            return Decision.reject(("%s: the payment of order %s owes %s, and may have owed another amount before."
+                            + " Check that you have paid this much, and send the request with expectedVersion")
                     .formatted(StaffCommand.VERSION_REQUIRED, it.orderId(), amount));
         }
         List<Refund> repaid = it.returns().refunds(RefundStatus.FAILED);
@@ -142,10 +143,12 @@ record StaffRefunds(Refunds refunds) {
 
     /** Returns whether a sender with an older reading may have paid another amount, or repeats a repayment. */
     private static boolean mayHaveOwedOther(Captured it, Money amount) {
-        return it.returns().has(RefundStatus.REPAID)
-                || Stream.of(RefundStatus.FAILED, RefundStatus.REPLACED)
-                        .flatMap(status -> it.returns().refunds(status).stream())
-                        .anyMatch(refund -> !refund.amount().equals(amount));
+        List<Refund> unpaid = it.returns().refunds().stream()
+                .filter(refund -> refund.status() == RefundStatus.FAILED
+                        || refund.status() == RefundStatus.REPLACED
+                        || refund.status() == RefundStatus.CANCELLED && it.bill().isOfCancellation(refund))
+                .toList();
+        return it.returns().has(RefundStatus.REPAID) || !Set.copyOf(amounts(unpaid)).equals(Set.of(amount));
     }
 
     private static List<Money> amounts(List<Refund> refunds) {

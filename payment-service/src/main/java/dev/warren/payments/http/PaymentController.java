@@ -24,6 +24,7 @@ import dev.warren.payments.domain.PaymentInput.MethodChosen;
 import dev.warren.payments.domain.PaymentInput.RefundAsked;
 import dev.warren.payments.domain.PaymentInput.RepaymentRecorded;
 import dev.warren.payments.domain.PaymentInput.RetryAsked;
+import dev.warren.payments.domain.PaymentInput.StaffCommand;
 import dev.warren.payments.domain.Repeats;
 import dev.warren.payments.domain.Sender;
 import dev.warren.payments.provider.OutcomeUnknownException;
@@ -183,8 +184,8 @@ class PaymentController {
     @ApiResponse(
             responseCode = "409",
             description = "The payment owes the customer no failed or cancelled refund, or has another version"
-                    + " (`PAYMENT_CHANGED`). The request needs a version if the payment has owed several refunds or"
-                    + " amounts (`VERSION_REQUIRED`).")
+                    + " (`PAYMENT_CHANGED`). The request needs a version unless the payment has only ever owed one"
+                    + " whole refund (`VERSION_REQUIRED`).")
     CompletionStage<HttpResponse<PaymentSummary>> recordRepayment(
             HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
         Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
@@ -221,21 +222,20 @@ class PaymentController {
             useReturnTypeSchema = true)
     @ApiResponse(
             responseCode = "409",
-            description = "The item needs no decision now, the refund exceeds it, or the payment has another version"
-                    + " (`PAYMENT_CHANGED`).")
+            description = "The item needs no decision now, the refund exceeds it, the request has no version"
+                    + " (`VERSION_REQUIRED`), or the payment has another one (`PAYMENT_CHANGED`).")
     CompletionStage<HttpResponse<PaymentSummary>> decideOnOwedMoney(
             HttpRequest<?> http, String id, @Body @Valid NewDecision body, Caller caller) throws SQLException {
         requireSupported("refund", body.refund());
         Sender sender = StaffCommands.sender(http, caller, body.expectedVersion());
+        PaymentSummary payment = payment(id, caller);
         if (!sender.version().isStated()) {
             throw new ProblemException(
-                            HttpStatus.BAD_REQUEST,
-                            Codes.MISSING_FIELD,
-                            "expectedVersion must be present, because more money may have gone back since you read the"
-                                    + " payment. Send the payment's version")
-                    .at("expectedVersion", null);
+                    HttpStatus.CONFLICT,
+                    StaffCommand.VERSION_REQUIRED,
+                    "A decision needs a version, because more money may have gone back since you read the payment."
+                            + " Send the payment's version as expectedVersion");
         }
-        PaymentSummary payment = payment(id, caller);
         var command = new DecisionMade(new OrderId(payment.orderId()), body.owed(), body.refund(), sender);
         return staff.submit(caller, "a decision to refund %s for %s".formatted(body.refund(), body.owed()), payment, command);
     }

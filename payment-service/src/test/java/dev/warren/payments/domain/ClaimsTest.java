@@ -179,7 +179,7 @@ class ClaimsTest {
         assertThat(owed(cancelled)).containsExactly("cancellation EUR 10.00 CLOSED_EARLIER [REFUND, REPAID]");
         assertThat(owed(after(cancelled, new RefundAsked(ORDER, new UUID(0, 1), null))))
                 .isEmpty();
-        assertThat(owed(after(cancelled, new RepaymentRecorded(ORDER)))).isEmpty();
+        assertThat(owed(after(cancelled, new RepaymentRecorded(ORDER, seeing(cancelled))))).isEmpty();
     }
 
     @Test
@@ -289,8 +289,12 @@ class ClaimsTest {
         var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED));
         var two = after(failed, shown("-by-amount", TEN, RefundStatus.FAILED));
         var less = after(failed, inDashboard("re_1", FORTY));
+        var partlyRefunded = after(
+                Fixtures.aPaymentBeingRefunded(),
+                Fixtures.refund(RefundStatus.CANCELLED),
+                new RefundAsked(ORDER, new UUID(0, 1), TEN));
 
-        for (Payment payment : List.of(two, less)) {
+        for (Payment payment : List.of(two, less, partlyRefunded)) {
             given(payment).when(new RepaymentRecorded(ORDER)).expectRejectedContaining("VERSION_REQUIRED: ");
         }
         assertThat(owed(after(two, new RepaymentRecorded(ORDER, seeing(two))))).isEmpty();

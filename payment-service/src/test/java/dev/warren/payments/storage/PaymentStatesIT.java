@@ -324,7 +324,8 @@ class PaymentStatesIT {
         Payment held = Fixtures.after(load(ORDER).get(ORDER), news);
 
         assertThat(Fixtures.owed(held)).containsExactly("cancellation EUR 42.50 EARLIER_RELEASE [REFUND, REPAID]");
-        assertThat(Fixtures.owed(Fixtures.after(held, new PaymentInput.RepaymentRecorded(ORDER))))
+        Sender operator = Fixtures.operator(null, ExpectedVersion.of(held.captured().version()));
+        assertThat(Fixtures.owed(Fixtures.after(held, new PaymentInput.RepaymentRecorded(ORDER, operator))))
                 .isEmpty();
         assertThat(PaymentStatus.of(Fixtures.after(held, Fixtures.dispute(PaymentStep.Outcome.WON))))
                 .isEqualTo(PaymentStatus.REFUNDING);

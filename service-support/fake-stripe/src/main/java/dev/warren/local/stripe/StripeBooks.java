@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code pm_card_visa} succeeds, and {@code pm_card_chargeDeclined} is declined
  *   <li>{@code pm_card_threeDSecure2Required} waits for the customer, and a {@link #debit} for the bank; {@code pm_sepa_debit} lacks its mandate
  *   <li>{@code pm_card_pendingRefund} has refunds that wait for the bank, and the first refund of {@code pm_card_refundFail} fails once it has succeeded
- *   <li>{@code pm_card_createDispute} is disputed at once, and {@code pm_card_createDisputeInquiry} gets an inquiry, which allows refunds
+ *   <li>{@code pm_card_createDispute} is disputed at once
+ *   <li>{@code pm_card_createDisputeInquiry} gets an inquiry, which allows refunds
  *   <li>{@code pm_boleto} shows a voucher, and cannot be refunded
  *   <li>{@code pm_card_savedElsewhere} is saved for a customer of whom nothing is known
  *   <li>{@code pm_card_chargeDeclinedInsufficientFunds} and {@code pm_card_chargeDeclinedStolenCard} are declined with those codes
