@@ -188,7 +188,7 @@ class RefundsHttpIT {
         String path = "/payments/" + listed.get("id").asText() + "/decisions";
         String body = """
                 {"owed":"return-1","refund":{"amount":"2.50","currency":"EUR"},"expectedVersion":%s}""";
-        client.post(path, body.formatted("null")).problem(409, "VERSION_REQUIRED");
+        client.post(path, body.replace(",\"expectedVersion\":%s", "")).problem(409, "VERSION_REQUIRED");
         client.post(path, body.formatted(1)).problem(409, "PAYMENT_CHANGED");
 
         String current = body.formatted(listed.get("version"));
