@@ -47,13 +47,18 @@ export function askForReturn(order, payment, {isOperator}, shipped) {
   const entered = ({refund}) => (refund?.trim() ? parseAmount(refund, order.total) : undefined);
   const outcome = h("div", {id: "refund-preview", "aria-live": "polite"}, notice("info", "Choose the units to see the amount that goes back."));
   let latest = 0;
+  let expectedUnassigned = payment?.unassigned;
 
   // Only order-service knows how a discount, the tax and the rounding fall on single units.
   async function preview({target}) {
     const form = Object.fromEntries(new FormData(target.form));
     const turn = ++latest;
     patch(outcome, notice("info", "Calculating the refund…"));
-    const read = async () => outcomeInWords(await api.post(`${path}/preview`, {items: chosenUnits(form), shipped}), entered(form), payment);
+    const read = async () => {
+      const amounts = await api.post(`${path}/preview`, {items: chosenUnits(form), shipped});
+      if (turn === latest) expectedUnassigned = amounts.unassigned;
+      return outcomeInWords(amounts, entered(form), payment);
+    };
     const words = await read().catch((problem) => ["warn", problem.message]);
     if (turn === latest) patch(outcome, notice(...words));
   }
@@ -61,7 +66,9 @@ export function askForReturn(order, payment, {isOperator}, shipped) {
   askToChange({
     shown: order,
     path,
-    body: (form) => ({items: chosenUnits(form), restock: "restock" in form, shipped, refund: requireLeft(entered(form), payment)}),
+    body: (form) => ({
+      items: chosenUnits(form), restock: "restock" in form, shipped, refund: requireLeft(entered(form), payment), expectedUnassigned,
+    }),
     title: action,
     text: "The customer gets back what was paid for the units, with their tax. This cannot be undone.",
     fields: h("div", {class: "fields", oninput: preview},

@@ -7,6 +7,7 @@ import static dev.warren.orders.placing.OrderRequest.PRESENT;
 import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
+import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderLines;
@@ -20,6 +21,7 @@ import dev.warren.orders.shipping.ShippingHolds;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Post;
@@ -63,6 +65,8 @@ class ReturnsController {
      * @param shipped true to return shipped units, and false to cancel open ones; required if a line is partly shipped
      * @param refund what to refund, from zero to the units' worth, which is the default; required once money has gone
      *     back without naming units; only for operators
+     * @param expectedUnassigned the {@code unassigned} that the payment must have. Send it with {@code refund}, because
+     *     a refund by amount does not change the order's version
      * @param expectedVersion the {@code version} that the order must have; required, unless {@code If-Match} has it
      */
     @Introspected
@@ -73,6 +77,7 @@ class ReturnsController {
             @NotNull(message = PRESENT) Boolean restock,
             @Nullable Boolean shipped,
             @Nullable Money refund,
+            @Nullable Money expectedUnassigned,
             @Nullable Long expectedVersion) {}
 
     /**
@@ -125,8 +130,9 @@ class ReturnsController {
     @ApiResponse(
             responseCode = "409",
             description = "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units"
-                    + " (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), or a service must be"
-                    + " upgraded first (`CONSUMER_OUTDATED`).")
+                    + " (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), the payment has other"
+                    + " unassigned money (`PAYMENT_CHANGED`), or a service must be upgraded first"
+                    + " (`CONSUMER_OUTDATED`).")
     CompletionStage<HttpResponse<OrderView>> returnItems(
             HttpRequest<?> http, String id, Caller caller, @Body @Valid NewReturn body) throws SQLException {
         Order order = requests.find(id, caller);
@@ -147,7 +153,19 @@ class ReturnsController {
                 command,
                 caller,
                 "a return",
-                () -> command.with(new ReturnTerms(provider, caller.isOperator(), holds.unassigned(order))));
+                () -> command.with(new ReturnTerms(provider, caller.isOperator(), unassigned(order, body))));
+    }
+
+    private Money unassigned(Order order, NewReturn body) {
+        Money unassigned = holds.unassigned(order);
+        if (body.expectedUnassigned() != null && !body.expectedUnassigned().equals(unassigned)) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    "PAYMENT_CHANGED",
+                    "%s of order %s has gone back without naming units, not %s. Read its payment again"
+                            .formatted(unassigned, order.id(), body.expectedUnassigned()));
+        }
+        return unassigned;
     }
 
     /** Calculates what a return would refund, and changes nothing. It is 503 while payment-service is unavailable. */

@@ -200,6 +200,8 @@ class ShipmentsIT {
                 .isEqualTo(TOTAL.minusMinor(1).getAmount().toPlainString());
         String tea = withRestock(ONE_TEA, true);
         post(id, "returns", tea, KEY, "a").problem(409, "REFUND_REQUIRED");
+        post(id, "returns", "{'expectedUnassigned':{'amount':'0.00','currency':'EUR'}," + tea.substring(1), KEY, "a")
+                .problem(409, "PAYMENT_CHANGED");
         post(id, "returns", "{'refund':{'amount':'0.00','currency':'EUR'}," + tea.substring(1), KEY, "a")
                 .json(202);
 

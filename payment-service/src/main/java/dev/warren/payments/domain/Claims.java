@@ -46,6 +46,16 @@ public record Claims(Map<Integer, Claim> returns, List<OperatorDecision> decisio
         return decisions.stream().anyMatch(it -> it.owed().equals(refund.key()));
     }
 
+    /** Returns what an operator has closed of a refund without paying it. */
+    Money closedOf(Refund refund) {
+        return Money.total(
+                refund.amount().getCurrencyUnit(),
+                decisions.stream()
+                        .filter(it -> it.owed().equals(refund.key()))
+                        .map(OperatorDecision::closed)
+                        .toList());
+    }
+
     /** Returns the number of the return that a refund is for. The refund of a return that a restore lost has none. */
     Optional<Integer> returnOf(Refund refund) {
         return ReturnKey.parse(refund.key())

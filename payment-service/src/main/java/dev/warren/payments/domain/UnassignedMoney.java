@@ -11,7 +11,10 @@ final class UnassignedMoney {
 
     private UnassignedMoney() {}
 
-    /** A refund that failed or was withdrawn counts while it is owed, because it will go back or has by hand. */
+    /**
+     * A refund that failed or was withdrawn counts while it is owed, because it will go back. What an operator has
+     * closed of it still counts, because it may have been paid by hand.
+     */
     static Money of(Captured payment) {
         Bill bill = payment.bill();
         Money sum = payment.returns().chargedBack(bill.amount());
@@ -25,6 +28,8 @@ final class UnassignedMoney {
             } else if ((refund.counts() || refund.status() == RefundStatus.FAILED)
                     && !(payment.isCancelled() && bill.isOfCancellation(refund))) {
                 sum = sum.plus(refund.amount());
+            } else {
+                sum = sum.plus(payment.claims().closedOf(refund));
             }
         }
         // What replaces the failed refund of a return belongs to that return.

@@ -235,7 +235,9 @@ class ClaimsTest {
         assertThat(owed(won)).containsExactly(key + " EUR 10.00 REFUND_WITHDRAWN [DECIDE]");
         assertThat(((Captured) won).unassigned()).isEqualTo(TEN);
         assertThat(asked(after(won, decision(PREFIX + key, TEN)))).containsExactly("-decided-2 EUR 10.00");
-        assertThat(Owed.needsOperator(after(won, decision(PREFIX + key, ZERO)))).isFalse();
+        var closed = (Captured) after(won, decision(PREFIX + key, ZERO));
+        assertThat(Owed.needsOperator(closed)).isFalse();
+        assertThat(closed.unassigned()).as("it may have been paid by hand").isEqualTo(TEN);
     }
 
     @Test

@@ -43,7 +43,6 @@ class RecordedTimesIT {
     @RegisterExtension
     static final MigratedDatabase DATABASE = new MigratedDatabase();
 
-    private static final String EVERY_STATE = "dev.warren.payments.storage.PaymentStatesIT#everyState";
     private static final Instant MONDAY = Instant.parse("2026-03-02T23:59:59.999Z");
     private static final Instant TUESDAY = MONDAY.plusMillis(1);
     private static final Instant WEDNESDAY = Instant.parse("2026-03-04T12:00:00Z");
@@ -52,7 +51,7 @@ class RecordedTimesIT {
     private @Nullable Payment state;
 
     @ParameterizedTest
-    @MethodSource(EVERY_STATE)
+    @MethodSource(StoredStates.EVERY_STATE)
     void only_a_captured_payment_is_a_sale(Payment payment) throws SQLException {
         save(Fixtures.anOrderCancelledBeforeItsPayment());
         save(payment);
@@ -61,7 +60,7 @@ class RecordedTimesIT {
     }
 
     @ParameterizedTest
-    @MethodSource(EVERY_STATE)
+    @MethodSource(StoredStates.EVERY_STATE)
     void the_migration_finds_the_earlier_sales(Payment payment) throws Exception {
         save(payment);
 

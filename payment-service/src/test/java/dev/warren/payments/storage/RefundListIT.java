@@ -35,7 +35,6 @@ class RefundListIT {
     @RegisterExtension
     static final MigratedDatabase DATABASE = new MigratedDatabase();
 
-    private static final String EVERY_STATE = "dev.warren.payments.storage.PaymentStatesIT#everyState";
     private static final Instant MONDAY = Instant.parse("2026-03-02T23:59:59.999Z");
     private static final Instant TUESDAY = MONDAY.plusMillis(1);
     private static final Refund OF_DASHBOARD =
@@ -44,7 +43,7 @@ class RefundListIT {
     private final RefundList refunds = new RefundList(DATABASE);
 
     @ParameterizedTest
-    @MethodSource(EVERY_STATE)
+    @MethodSource(StoredStates.EVERY_STATE)
     void an_update_lists_the_refunds_that_the_payment_shows(Payment payment) throws SQLException {
         var tombstone = Fixtures.anOrderCancelledBeforeItsPayment();
         save(null, tombstone);
@@ -57,7 +56,7 @@ class RefundListIT {
     }
 
     @ParameterizedTest
-    @MethodSource(EVERY_STATE)
+    @MethodSource(StoredStates.EVERY_STATE)
     void the_migration_lists_earlier_refunds_without_dates(Payment payment) throws SQLException, IOException {
         save(null, payment);
 
