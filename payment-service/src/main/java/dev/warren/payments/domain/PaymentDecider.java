@@ -226,13 +226,15 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case RetryAsked wish
                     when it.returns().has(RefundStatus.FAILED) && !it.returns().blocksRefunds() ->
                         staff.retry(it, wish.sender(), now);
-                    case RetryAsked wish -> it.returns().has(RefundStatus.ASKED) ? ignore() : refused(it, wish);
+                    case RetryAsked wish ->
+                        it.returns().has(RefundStatus.ASKED) ? alreadyDone(it, wish) : refused(it, wish);
                     case MethodChosen wish -> refused(it, wish);
                     case RefundAsked wish -> staff.giveBack(it, wish, now);
                     case DecisionMade wish -> staff.decide(it, wish, now);
                     case RepaymentRecorded wish 
                     when !StaffRefunds.repayable(it).isEmpty() -> staff.repaid(it, wish.sender(), now);
-                    case RepaymentRecorded wish -> it.returns().has(RefundStatus.REPAID) ? ignore() : refused(it, wish);
+                    case RepaymentRecorded wish ->
+                        it.returns().has(RefundStatus.REPAID) ? alreadyDone(it, wish) : refused(it, wish);
                 };
             case Unresolved it ->
                 switch (input) {
@@ -296,6 +298,11 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 items,
                 "return %s is worth %s, but the order has no captured payment; redrive the event once it has one"
                         .formatted(items.number(), items.refund()));
+    }
+
+    /** The key is stored, so that a late repeat of the command does not apply to a later failure. */
+    private static Decision<Payment, ProviderCall> alreadyDone(Captured it, StaffCommand command) {
+        return command.sender().idempotencyKey() == null ? ignore() : Decision.become(it);
     }
 
     private static Decision<Payment, ProviderCall> refused(@Nullable Payment it, Wish wish) {

@@ -46,7 +46,7 @@ public sealed interface ProviderCall {
         }
     }
 
-    /** @param basis null for the refund of a cancellation, which takes whatever remains */
+    /** @param basis null for the refund of a cancellation if it takes all that remains at the provider */
     record GiveBack(
             OrderId orderId,
             String key,

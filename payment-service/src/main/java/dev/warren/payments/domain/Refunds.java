@@ -23,9 +23,11 @@ import dev.warren.payments.provider.Returns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.joda.money.Money;
+import org.joda.money.MoneyUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of the payment table once the money is taken. Each changes what is wanted or known; {@link #follow} draws the consequences. */
@@ -110,6 +112,7 @@ record Refunds(ProviderTerms terms) {
 
     Decided<Payment, ProviderCall> follow(Captured before, Captured known, Instant now) {
         Captured it = known.left().isPositive() ? known : withoutFailures(known, now);
+        it = withoutLapsedMoney(before, it);
         it = it.with(new Returns(new Debts(it, false).due(), List.of()), now);
         var said = new ArrayList<PublishedEvent>();
         for (PaymentStep step : RefundEvents.between(before, known)) {
@@ -123,6 +126,24 @@ record Refunds(ProviderTerms terms) {
         }
         var next = carryOn(before, it, now);
         return Decided.of(next.state(), said, next.effects());
+    }
+
+    /** Unassigned money that a return knew of can lapse. That must not hide other money that goes back for the return. */
+    private static Captured withoutLapsedMoney(Captured before, Captured it) {
+        if (it.claims().returns().isEmpty()) {
+            return it;
+        }
+        Money lapsed = before.unassigned().minus(it.unassigned());
+        Claims claims = it.claims();
+        for (Map.Entry<Integer, Claim> entry : it.claims().returns().entrySet()) {
+            Claim claim = entry.getValue();
+            boolean isUnchanged = claim.equals(before.claims().returns().get(entry.getKey()));
+            if (lapsed.isPositive() && isUnchanged && !claim.isInherited()) {
+                Money known = MoneyUtils.max(claim.unassigned().minus(lapsed), it.bill().zero());
+                claims = claims.with(entry.getKey(), claim.decided(claim.amount(), known));
+            }
+        }
+        return it.with(claims);
     }
 
     /** An inquiry can stay open for months after the refund, and the order does not wait for it. */
@@ -221,7 +242,9 @@ record Refunds(ProviderTerms terms) {
 
     /** Refunds are listed in the order in which the payment learned of them, so a repeated call has the same basis. */
     private static @Nullable RefundBasis basis(Captured it, Refund refund) {
-        if (it.bill().isOfCancellation(refund)) {
+        // The provider refuses a refund above its own remainder, but that includes what was repaid by hand or withheld.
+        boolean takesAll = !it.returns().has(RefundStatus.REPAID) && it.withheld().isZero();
+        if (it.bill().isOfCancellation(refund) && takesAll) {
             return null;
         }
         Claim claim = it.claims().returnOf(refund).map(it.claims().returns()::get).orElse(null);

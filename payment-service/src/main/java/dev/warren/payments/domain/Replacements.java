@@ -52,6 +52,14 @@ record Replacements(Money paid, Money missing) {
         return refunds.stream().filter(it -> isUndecided(payment, it)).toList();
     }
 
+    /** Returns how much of a refund something else has to replace, which is less if an operator decided so. */
+    static List<Money> replacedPart(Captured payment, Refund refund) {
+        if (refund.status() != RefundStatus.REPLACED) {
+            return List.of();
+        }
+        return isUndecided(payment, refund) ? List.of(refund.amount()) : decided(payment, refund);
+    }
+
     private static boolean isUndecided(Captured payment, Refund refund) {
         return refund.status() == RefundStatus.REPLACED && !payment.claims().isDecided(refund);
     }

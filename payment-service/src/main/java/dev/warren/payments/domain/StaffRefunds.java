@@ -148,7 +148,15 @@ record StaffRefunds(Refunds refunds) {
                         || refund.status() == RefundStatus.REPLACED
                         || refund.status() == RefundStatus.CANCELLED && it.bill().isOfCancellation(refund))
                 .toList();
-        return it.returns().has(RefundStatus.REPAID) || !Set.copyOf(amounts(unpaid)).equals(Set.of(amount));
+        long debts = unpaid.stream().filter(refund -> !it.bill().isRetry(refund)).count();
+        return it.returns().has(RefundStatus.REPAID)
+                || debts > 1 && !areOfWholePayment(it, unpaid)
+                || !Set.copyOf(amounts(unpaid)).equals(Set.of(amount));
+    }
+
+    /** Two refunds of the whole payment are attempts to pay one debt. */
+    private static boolean areOfWholePayment(Captured it, List<Refund> unpaid) {
+        return unpaid.stream().allMatch(refund -> refund.amount().equals(it.bill().amount()));
     }
 
     private static List<Money> amounts(List<Refund> refunds) {

@@ -22,7 +22,7 @@ final class UnassignedMoney {
         Money withdrawn = bill.zero();
         for (Refund refund : payment.returns().refunds()) {
             if (payment.claims().returnOf(refund).isPresent()) {
-                replaced = refund.status() == RefundStatus.REPLACED ? replaced.plus(refund.amount()) : replaced;
+                replaced = replaced.plus(Replacements.replacedPart(payment, refund));
             } else if (Debts.isWithdrawn(payment, refund) && !bill.isRetry(refund)) {
                 withdrawn = withdrawn.plus(refund.amount());
             } else if ((refund.counts() || refund.status() == RefundStatus.FAILED)

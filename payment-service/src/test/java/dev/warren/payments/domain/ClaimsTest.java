@@ -19,6 +19,7 @@ import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.ReturnedUnits;
 import dev.warren.payments.Fixtures;
+import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.DecisionMade;
@@ -306,6 +307,64 @@ class ClaimsTest {
                         .refunds(RefundStatus.REPAID))
                 .map(Refund::amount)
                 .containsExactly(Money.parse("EUR 2.50"));
+    }
+
+    @Test
+    void two_equal_failures_need_a_version_for_their_repayment_even_if_only_one_is_still_owed() {
+        var one = after(
+                aCapturedPayment(),
+                shown("-first", TEN, RefundStatus.FAILED),
+                shown("-second", TEN, RefundStatus.FAILED),
+                inDashboard("re_1", TEN));
+
+        given(one).when(new RepaymentRecorded(ORDER)).expectRejectedContaining("VERSION_REQUIRED: ");
+    }
+
+    @Test
+    void the_key_of_a_retry_that_found_nothing_to_do_does_not_retry_a_later_failure() {
+        var retry = new RetryAsked(ORDER, new Sender(null, "key", new UUID(0, 1), ExpectedVersion.NONE));
+
+        var failed = after(aCapturedPayment(), FIRST, retry, shown("-return-1-1", TEN, RefundStatus.FAILED));
+
+        given(failed).when(retry).expectIgnored();
+    }
+
+    @Test
+    void after_a_repayment_the_refund_of_a_cancellation_does_not_follow_one_in_the_dashboard() {
+        var repaid = after(
+                aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED), new RepaymentRecorded(ORDER));
+        var inDashboard = Returns.of(new Refund("re_1", TEN, RefundStatus.SUCCEEDED, "re_1"));
+
+        var decision = new PaymentDecider(Fixtures.TERMS).decide(repaid, CANCELLED, LATER);
+
+        assertThat(((Decided<Payment, ProviderCall>) decision).effects())
+                .singleElement()
+                .matches(call -> ((ProviderCall.GiveBack) call).basis().isOutdatedBy(inDashboard));
+    }
+
+    @Test
+    void unassigned_money_that_lapses_does_not_hide_a_chargeback_from_a_waiting_return() {
+        var payment = after(
+                aCapturedPayment(),
+                shown("-by-amount", TEN, RefundStatus.FAILED),
+                returned(1, TEN, TEN),
+                lost(TEN),
+                decision(PREFIX + "-by-amount", ZERO));
+
+        assertThat(owed(payment)).containsExactly("return-1 EUR 10.00 UNASSIGNED_MONEY [DECIDE]");
+    }
+
+    @Test
+    void the_retry_of_a_refund_by_amount_does_not_count_for_a_return_that_was_closed() {
+        var payment = after(
+                aCapturedPayment(),
+                FIRST,
+                shown("-return-1-1", TEN, RefundStatus.FAILED),
+                shown("-by-amount", TEN, RefundStatus.FAILED),
+                decision(PREFIX + "-return-1-1", ZERO),
+                decision(PREFIX + "-by-amount", TEN));
+
+        assertThat(payment.captured().unassigned()).isEqualTo(TEN);
     }
 
     private static Sender seeing(Payment payment) {
