@@ -25,6 +25,7 @@ final class Debt {
 
     private int paidByHand;
     private int withheld;
+    private int justTakenBack;
 
     /** What Warren may take for a debt, although the customer has got it in another way or has waived it. */
     private int covered;
@@ -67,6 +68,7 @@ final class Debt {
         } else {
             withheld += Math.max(0, unit.unpaid() - named);
             grant(named);
+            uncover(named);
         }
     }
 
@@ -86,8 +88,17 @@ final class Debt {
         isNamedRefundOpen = true;
     }
 
+    /** The request does not undo what the Dashboard or the bank takes back at the same time. */
     void refundedInFull() {
         refundedByAmount(total, goods.units);
+        if (justTakenBack > 0) {
+            takenBack(justTakenBack);
+        }
+    }
+
+    /** Notes that Warren has got all messages. */
+    void allKnown() {
+        justTakenBack = 0;
     }
 
     /** Call this before Stripe has the refund or the chargeback. */
@@ -100,6 +111,7 @@ final class Debt {
     void settledOutside(int amount) {
         int settled = Math.min(amount, owed());
         grant(amount - settled);
+        withheld = Math.max(0, withheld - (amount - settled));
         if (isNamedRefundOpen) {
             most += settled;
         } else {
@@ -115,6 +127,7 @@ final class Debt {
     /** The Dashboard has cancelled a refund, or the bank has reversed a chargeback. */
     void takenBack(int amount) {
         forgetPrepayments();
+        justTakenBack += amount;
         if (!goods.isCancelled) {
             least -= amount;
         }
@@ -138,10 +151,14 @@ final class Debt {
 
     /** An operator has told Warren to pay this amount, even if the customer has it already. */
     private void released(int amount) {
-        int again = Math.min(amount, covered);
+        uncover(amount);
+        isNamedRefundOpen = true;
+    }
+
+    private void uncover(int named) {
+        int again = Math.min(named, covered);
         covered -= again;
         most += again;
-        isNamedRefundOpen = true;
     }
 
     int paidByHand() {

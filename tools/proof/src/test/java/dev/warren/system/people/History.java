@@ -159,6 +159,7 @@ record History(List<OrderLine> lines, NewRefunds newRefunds, List<Step> steps) {
             world.story.add("    some messages are still on their way");
             return;
         }
+        world.debt.allKnown();
         WHAT_IS_OWED_IS_LISTED.require(
                 world.debt.owed() == 0 || world.shop.payment().needsSomebody(),
                 "the shop owes %s, and the payment is on no list",

@@ -60,14 +60,13 @@ final class Request {
     boolean send(Consumer<String> log) {
         long before = currentVersion.getAsLong();
         Reply reply = call.get();
-        boolean hasEffect = reply.hasEffect();
         log.accept(this + (reply.isAccepted() ? ": accepted" : ": refused, " + reply.refusal()));
         if (wasAccepted && guard.key() != null) {
             KEY_MAKES_A_REPEAT.require(reply.isAccepted(), "the repeat of an accepted request was refused");
-            KEY_MAKES_A_REPEAT.require(!hasEffect, "the repeat of an accepted request had an effect");
+            KEY_MAKES_A_REPEAT.require(!reply.hasEffect(), "the repeat of an accepted request had an effect");
         } else if (reply.isAccepted()) {
             VERSION_IS_OBEYED.require(
-                    guard.version() == null || guard.version() == before || !hasEffect, "the version was %s", before);
+                    guard.version() == null || guard.version() == before || !reply.hasEffect(), "the version was %s", before);
             wasAccepted = true;
             consequence.run();
         }
