@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param happenedAt when the event occurred, according to its publisher; null if an external publisher gave no time
  * @param handledAt when order-service consumed or published the event
  * @param traceId the trace id, 32 hexadecimal digits
- * @param author who changed the address, shipped, corrected a shipment or entered a return; returned only to support and
- *     operators
+ * @param author who overrode a price, changed the address, shipped, corrected a shipment or entered a return; returned
+ *     only to support and operators
  */
 @Introspected
 @JsonInclude(JsonInclude.Include.ALWAYS)

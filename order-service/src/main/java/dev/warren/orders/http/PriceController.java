@@ -174,6 +174,11 @@ class PriceController {
                         HttpStatus.CONFLICT,
                         "PRICES_MISSING",
                         problem + "Add \"missing\": \"keep\" to keep them, or \"missing\": \"remove\" to remove them");
+            case REPLACES_PERIODS ->
+                new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "PRICES_MISSING",
+                        problem + "Send a price for each period, or add \"missing\": \"remove\" to replace them all");
             case LACKS_RATE ->
                 new ProblemException(
                         HttpStatus.CONFLICT,

@@ -29,8 +29,8 @@ public final class IdempotentOrders {
      * @return completes once the order is committed with its first event, and fails as {@link Commands#submit} does. A
      *     replay can be of a different request, so the caller must compare the two
      */
-    public CompletableFuture<Placed> place(Purchase purchase) {
-        var command = new PlaceOrder(purchase);
+    public CompletableFuture<Placed> place(PlaceOrder command) {
+        Purchase purchase = command.purchase();
         String key = purchase.idempotencyKey();
         if (key == null) {
             return commands.submit(command).thenApply(order -> new Placed(order, false));

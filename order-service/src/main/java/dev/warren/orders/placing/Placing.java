@@ -8,6 +8,7 @@ import dev.warren.orders.customers.Customers;
 import dev.warren.orders.customers.DeliveryAddresses;
 import dev.warren.orders.placing.IdempotentOrders.Placed;
 import dev.warren.orders.placing.OrderRequest.Item;
+import dev.warren.orders.saga.OrderInput.PlaceOrder;
 import dev.warren.orders.saga.Purchase;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -73,22 +74,23 @@ public final class Placing {
         openOrders.requireRoom();
         String key = idempotencyKey.get();
         request.requireWithinLimits();
-        Placed placed = largeOrders.place(request.items().size(), () -> placeOnce(request, key, isCustomer));
+        String author = request.items().stream().anyMatch(Item::overridesList) ? operator : null;
+        Placed placed = largeOrders.place(request.items().size(), () -> placeOnce(request, key, isCustomer, author));
         PriceOverrides.logAuthor(request, operator, placed.order().id());
         return placed;
     }
 
-    private Placed placeOnce(OrderRequest request, @Nullable String key, boolean isCustomer) {
+    private Placed placeOnce(OrderRequest request, @Nullable String key, boolean isCustomer, @Nullable String author) {
         // The submission finds a used key without a query of its own, but only after an address has been stored.
         Optional<Placed> earlier = request.deliveryAddress() == null ? Optional.empty() : replay(request, key);
-        Placed placed = earlier.orElseGet(() -> submit(request, key, isCustomer));
+        Placed placed = earlier.orElseGet(() -> submit(request, key, isCustomer, author));
         if (placed.isReplay()) {
             repeated.requireSame(request, placed.order().purchase());
         }
         return placed;
     }
 
-    private Placed submit(OrderRequest request, @Nullable String key, boolean isCustomer) {
+    private Placed submit(OrderRequest request, @Nullable String key, boolean isCustomer, @Nullable String author) {
         Purchase purchase;
         try {
             purchase = purchase(request, key, isCustomer);
@@ -98,7 +100,7 @@ public final class Placing {
             // A repeated request returns its first result, even if today's prices or rules would refuse it.
             return replay(request, key).orElseThrow(() -> refused);
         }
-        return orders.place(purchase).join();
+        return orders.place(new PlaceOrder(purchase, author)).join();
     }
 
     private Optional<Placed> replay(OrderRequest request, @Nullable String key) {

@@ -42,6 +42,9 @@ public final class PriceChanges {
         var completed = new ArrayList<Price>();
         bySku(prices).forEach((sku, ofArticle) -> {
             List<Price> before = storedBySku.getOrDefault(sku, List.of());
+            if (missing != Missing.REMOVE) {
+                requireNoPlanReplaced(before, ofArticle, now);
+            }
             var after = new LinkedHashSet<Price>();
             ofArticle.forEach(it -> after.add(Inheritance.complete(it, before, now)));
             completed.addAll(after);
@@ -66,6 +69,21 @@ public final class PriceChanges {
             requireRates(completed, taxed, now);
         }
         return changes;
+    }
+
+    /** A price without dates can mean the regular price, or the end of a sale and of every planned change. */
+    private static void requireNoPlanReplaced(List<Price> stored, List<Price> prices, Instant now) {
+        for (Price price : prices) {
+            if (price.from() == null && price.until() == null) {
+                List<Price> periods = stored.stream()
+                        .filter(it -> it.currency().equals(price.currency()) && !it.hasEnded(now))
+                        .toList();
+                if (periods.size() > 1) {
+                    throw new PricesRefusedException(
+                            Reason.REPLACES_PERIODS, "A price without dates would replace all these periods", periods);
+                }
+            }
+        }
     }
 
     private static void requireRates(List<Price> prices, Set<CurrencyUnit> taxedBefore, Instant now) {

@@ -12,6 +12,8 @@ public final class PricesRefusedException extends RuntimeException {
     public enum Reason {
         /** A stored price would be removed, and no new one takes its place. */
         REMOVES_PRICES,
+        /** A price without dates would replace a sale or a planned change, too. */
+        REPLACES_PERIODS,
         /** A price neither states nor inherits a tax rate, although other prices in its currency have one. */
         LACKS_RATE,
         /** A price without a tax rate replaces prices with different ones. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shipments in the order of their numbers
  * @param returns in the order of their numbers
  * @param fulfillment null unless a request without a body fulfilled the order; earlier releases did not store it
- * @param authors who changed the address, shipped or corrected a shipment, by the sequence of the event
+ * @param authors who overrode a price, changed the address, shipped or corrected a shipment, by the sequence of the event
  */
 public record History(
         @Nullable UUID addressId,

@@ -21,7 +21,12 @@ public sealed interface OrderInput {
 
     OrderId orderId();
 
-    record PlaceOrder(Purchase purchase) implements OrderInput {
+    /** @param author the operator who has overridden a price, or null */
+    record PlaceOrder(Purchase purchase, @Nullable String author) implements OrderInput {
+        public PlaceOrder(Purchase purchase) {
+            this(purchase, null);
+        }
+
         @Override
         public OrderId orderId() {
             return purchase.id();

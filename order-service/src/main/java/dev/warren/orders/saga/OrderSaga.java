@@ -86,7 +86,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         return switch (state) {
             case null ->
                 switch (input) {
-                    case PlaceOrder order -> place(order.purchase(), now);
+                    case PlaceOrder order -> place(order.purchase(), order.author(), now);
                     case Answer answer -> impossible(answer, "there is no such order");
                     case Verdict verdict -> impossible(verdict, "there is no such order");
                     case Change unknown -> ignore();
@@ -191,13 +191,14 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         };
     }
 
-    private Decision<Order, Void> place(Purchase order, Instant now) {
+    private Decision<Order, Void> place(Purchase order, @Nullable String author, Instant now) {
+        Progress start = Progress.start(now).with(History.NONE.withAuthor(1, author));
         if (order.isFree()) {
-            return afterCreditCheck(order, Progress.start(now), now);
+            return afterCreditCheck(order, start, now);
         }
         return publish(
                 new AwaitingCredit(
-                        order, Progress.start(now), now.plus(deadlines.get().creditDeadline())),
+                        order, start, now.plus(deadlines.get().creditDeadline())),
                 order.placed());
     }
 

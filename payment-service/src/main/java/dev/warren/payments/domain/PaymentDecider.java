@@ -139,8 +139,10 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                 return impossible(news, mistake.get());
             }
         }
-        // This includes every return of a free order, which has no payment.
-        if (input instanceof ItemsReturned items && items.refund().isZero()) {
+        // A free order has no payment. A captured one records such a return, which can own a refund after a restore.
+        if (input instanceof ItemsReturned items
+                && items.refund().isZero()
+                && (state == null || state.captured() == null)) {
             return ignore();
         }
         return switch (state) {

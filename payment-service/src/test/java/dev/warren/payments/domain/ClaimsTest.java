@@ -242,6 +242,16 @@ class ClaimsTest {
     }
 
     @Test
+    void a_lost_return_that_is_entered_again_without_a_refund_owns_its_earlier_one() {
+        var restored = (Captured) after(aCapturedPayment(), shown("-return-1-1", TEN, RefundStatus.SUCCEEDED));
+        var entered = (Captured) after(restored, returned(1, ZERO, TEN));
+
+        assertThat(restored.unassigned()).isEqualTo(TEN);
+        assertThat(entered.unassigned()).isEqualTo(ZERO);
+        assertThat(asked(entered)).isEmpty();
+    }
+
+    @Test
     void what_replaces_the_failed_refund_of_a_return_is_not_unassigned() {
         var failed = after(aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED));
 

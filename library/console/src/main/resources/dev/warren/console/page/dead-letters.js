@@ -1,4 +1,4 @@
-// The dead-letter views. The source has the methods of `deadLetters` in api.js.
+// The dead-letter views. The source has the methods of `deadLetters` in source.js.
 // A page from a source that combines several services can have `warnings` about the services that it lacks.
 import {groupActions} from "./dead-letter-actions.js";
 import {deadLetterView, statusBadge} from "./dead-letter.js";

@@ -43,17 +43,21 @@ final class Money {
                 .forEach(it -> returned.put(it.orderId(), Objects.requireNonNullElse(it.returned(), 0L)));
         for (Order order : facts.evidence.books().orders()) {
             long held = 0;
+            long chargedBack = 0;
             for (Entry entry : ledger.getOrDefault(order.id(), List.of())) {
                 held = Math.addExact(held, entry.amount().minor());
+                chargedBack -= entry.isChargeback() ? entry.amount().minor() : 0;
                 found.equal(
                         "currency of ledger entry",
                         entry.key(),
                         order.total().currency(),
                         entry.amount().currency());
             }
+            long left = order.total().minor() - returned.getOrDefault(order.id(), 0L);
+            // A bank can take back the whole payment although a part of it was refunded during its inquiry.
             long due = order.status().equals("CONFIRMED")
-                    ? order.total().minor() - returned.getOrDefault(order.id(), 0L)
-                    : kept.getOrDefault(order.id(), 0L);
+                    ? left
+                    : kept.getOrDefault(order.id(), 0L) + Math.clamp(left, -chargedBack, 0);
             found.equal("net amount captured for the %s order".formatted(order.status()), order.id(), due, held);
         }
         for (Entry entry : facts.evidence.books().ledger()) {

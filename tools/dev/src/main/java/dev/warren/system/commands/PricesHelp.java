@@ -34,8 +34,9 @@ final class PricesHelp {
             names must be in English. A date such as 03/04/2027 is read only if other
             dates show which part is the day. If until has an offset, or a time other
             than midnight, the price ends at that instant. An article's periods in one
-            currency must not overlap. A row without dates applies at all times, so it
-            replaces a planned sale. To shorten a sale, edit an export.
+            currency must not overlap. A row without dates applies at all times, and
+            replaces a planned sale only with --remove-missing. To shorten a sale, edit
+            an export.
 
             Titles, section headings, footnotes, totals and rows with only a SKU are
             ignored and printed. A file is refused if such a text limits the period,

@@ -38,6 +38,11 @@ final class PriceImport {
                             "PRICES_MISSING",
                             problem,
                             "Add --keep-missing to keep them, or --remove-missing to remove them.");
+                case REPLACES_PERIODS ->
+                    refusal(
+                            "PRICES_MISSING",
+                            problem,
+                            "Edit an export to keep the periods, or add --remove-missing to replace them all.");
                 case LACKS_RATE ->
                     refusal(
                             "TAX_RATE_REQUIRED",

@@ -47,6 +47,17 @@ class PriceImportTest {
     }
 
     @Test
+    void a_regular_price_does_not_replace_a_planned_sale_unasked() {
+        List<Price> planned = after(EUROS, SALE, KEEP);
+
+        for (var missing : List.of(REFUSE, KEEP)) {
+            assertThatThrownBy(() -> changes(planned, List.of(EUROS), missing))
+                    .hasMessageContainingAll("PRICES_MISSING", "EUR 8.00", "--remove-missing");
+        }
+        assertThat(changes(planned, List.of(EUROS), REMOVE).getFirst().after()).containsExactly(EUROS);
+    }
+
+    @Test
     void a_kept_sale_keeps_its_dates() {
         assertThat(after(SALE, DOLLARS, KEEP)).containsExactlyInAnyOrder(SALE, DOLLARS);
     }

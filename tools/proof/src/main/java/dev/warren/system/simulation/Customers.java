@@ -226,7 +226,7 @@ final class Customers {
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
-                    new IdempotentOrders(edge.commands()).place(purchase.apply(new OrderId(world.newId()))),
+                    new IdempotentOrders(edge.commands()).place(new OrderInput.PlaceOrder(purchase.apply(new OrderId(world.newId())))),
                     Placed::order);
         }
 
