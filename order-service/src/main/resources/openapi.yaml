@@ -2111,7 +2111,7 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
+          description: "The order is not confirmed, has another version (`ORDER_CHANGED`) or has fewer such units (`TOO_MANY_UNITS`), the request needs `refund` (`REFUND_REQUIRED`), the payment has other unassigned money (`PAYMENT_CHANGED`), or a service must be upgraded first (`CONSUMER_OUTDATED`)."
           content:
             application/problem+json:
               schema:
@@ -2581,6 +2581,7 @@ paths:
       operationId: decideOnOwedMoney
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -2609,13 +2610,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The item needs no decision now, the refund exceeds it, or the payment has another version (`PAYMENT_CHANGED`)."
+          description: "The item needs no decision now, the refund exceeds it, the request has no version (`VERSION_REQUIRED`), or the payment has another one (`PAYMENT_CHANGED`)."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "412":
-          description: The payment has another version than `If-Match` names.
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2713,6 +2714,7 @@ paths:
       operationId: refundPayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
@@ -2747,7 +2749,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "412":
-          description: The payment has another version than `If-Match` names.
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2786,9 +2788,13 @@ paths:
       operationId: recordRepayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentController.PaymentVersion"
           '*/*':
             schema:
               $ref: "#/components/schemas/PaymentController.PaymentVersion"
@@ -2810,13 +2816,13 @@ paths:
         "406":
           $ref: "#/components/responses/NotAcceptable"
         "409":
-          description: "The payment owes the customer no failed or cancelled refund, or has another version (`PAYMENT_CHANGED`). The request needs a version if the payment has owed several refunds or amounts (`VERSION_REQUIRED`)."
+          description: "The payment owes the customer no failed or cancelled refund, or has another version (`PAYMENT_CHANGED`). The request needs a version unless the payment has only ever owed one whole refund (`VERSION_REQUIRED`)."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
         "412":
-          description: The payment has another version than `If-Match` names.
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -2855,9 +2861,13 @@ paths:
       operationId: retryPayment
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
         - $ref: "#/components/parameters/id"
       requestBody:
         content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentController.PaymentVersion"
           '*/*':
             schema:
               $ref: "#/components/schemas/PaymentController.PaymentVersion"
@@ -2884,7 +2894,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "412":
-          description: The payment has another version than `If-Match` names.
+          description: The resource has changed and no longer matches If-Match. Read it again.
           content:
             application/problem+json:
               schema:
@@ -5613,7 +5623,7 @@ components:
           description: "the trace id, 32 hexadecimal digits"
         author:
           type: string
-          description: "who changed the address, shipped, corrected a shipment or entered a return; returned only to support and operators"
+          description: "who overrode a price, changed the address, shipped, corrected a shipment or entered a return; returned only to support and operators"
       description: An event in an order's timeline.
       examples:
         - id: 019b2f51-091f-7c3e-a5d0-1b2c3d4e5f60
@@ -6888,7 +6898,6 @@ components:
         - amount
         - status
         - reference
-        - repaidBy
       type: object
       properties:
         key:
@@ -6907,9 +6916,7 @@ components:
           type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
         repaidBy:
-          type:
-            - string
-            - "null"
+          type: string
           description: the operator who recorded that it was paid another way; returned like `requestedBy`
       description: A refund of all or part of a payment.
     Refund.RefundStatus:
@@ -6935,7 +6942,6 @@ components:
         - idempotencyKey
         - createdAt
         - updatedAt
-        - repaidBy
       type: object
       properties:
         key:
@@ -6979,9 +6985,7 @@ components:
           type: string
           description: "the operator who requested the refund, if that is known; returned only to support and operators"
         repaidBy:
-          type:
-            - string
-            - "null"
+          type: string
           description: the operator who recorded that it was paid another way; returned like `requestedBy`
       description: A refund with its order and its times.
       examples:
@@ -7136,6 +7140,8 @@ components:
           type: boolean
           description: "true to return shipped units, and false to cancel open ones; required if a line is partly shipped"
         refund:
+          $ref: "#/components/schemas/Money"
+        expectedUnassigned:
           $ref: "#/components/schemas/Money"
         expectedVersion:
           type: integer
