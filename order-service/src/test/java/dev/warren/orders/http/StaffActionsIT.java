@@ -85,7 +85,7 @@ class StaffActionsIT {
         assertThat(placed.text()).doesNotContain("backend");
         assertThat(actionsFor(placed.id()))
                 .containsExactly("backend: the price EUR 9.00 of items[1]", "backend: the price EUR 4.90 of items[2]");
-        assertThat(service.get("/orders/" + placed.id() + "/events", "Authorization", "Bearer " + BACKEND)
+        assertThat(service.client().get("/orders/" + placed.id() + "/events", "Authorization", "Bearer " + BACKEND)
                         .json(200)
                         .findValuesAsText("author"))
                 .containsExactly("backend");
