@@ -74,10 +74,15 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
         return adoption == null ? provider.cancel(call.reference()) : adoption.cancel(call);
     }
 
-    /** A withdrawn refund is reported together with its cause, from which the next refund is calculated. */
+    /**
+     * A withdrawn refund is reported together with its cause, from which the next refund is calculated. A failed one is
+     * reported with the refunds that exist already, so that none of them is later taken for its replacement.
+     */
     private Returns giveBack(GiveBack call) {
         var refund = Returns.of(adoption == null ? call.sendTo(provider) : adoption.refund(call));
-        return refund.has(RefundStatus.WITHDRAWN) ? refund.with(look(call.captureReference())) : refund;
+        return refund.has(RefundStatus.WITHDRAWN) || refund.has(RefundStatus.FAILED)
+                ? refund.with(look(call.captureReference()))
+                : refund;
     }
 
     private Returns look(String captureReference) {

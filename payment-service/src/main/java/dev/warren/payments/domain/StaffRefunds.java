@@ -146,10 +146,11 @@ record StaffRefunds(Refunds refunds) {
         List<Refund> unpaid = it.returns().refunds().stream()
                 .filter(refund -> refund.status() == RefundStatus.FAILED
                         || refund.status() == RefundStatus.REPLACED
-                        || refund.status() == RefundStatus.CANCELLED && it.bill().isOfCancellation(refund))
+                        || refund.status() == RefundStatus.CANCELLED)
                 .toList();
         long debts = unpaid.stream().filter(refund -> !it.bill().isRetry(refund)).count();
         return it.returns().has(RefundStatus.REPAID)
+                || !it.claims().decisions().isEmpty()
                 || debts > 1 && !areOfWholePayment(it, unpaid)
                 || !Set.copyOf(amounts(unpaid)).equals(Set.of(amount));
     }
