@@ -179,7 +179,8 @@ final class OrderStage extends Stage {
         return switch (read(event)) {
             case AddressChanged it -> new OrderInput.ChangeAddress(order, addressId(event, scene));
             case ShipmentCorrected it -> new OrderInput.CorrectShipment(order, it.shipment(), it.tracking());
-            case OrderShipped it -> new OrderInput.Ship(order, units(event), it.tracking(), Submission.of(event.id(), version));
+            case OrderShipped it ->
+                new OrderInput.Ship(order, units(event), it.tracking(), Submission.of(event.id(), version));
             case ItemsReturned it -> {
                 List<Boolean> kinds = it.items().stream()
                         .filter(item -> item.sku() != null)
@@ -187,7 +188,14 @@ final class OrderStage extends Stage {
                         .distinct()
                         .toList();
                 Boolean shipped = kinds.size() == 1 ? kinds.getFirst() : null;
-                yield new OrderInput.ReturnItems(order, units(event), it.restock(), shipped, it.refund(), new ReturnTerms(Provider.SIMULATED, true, it.unassigned()), Submission.of(event.id(), version));
+                yield new OrderInput.ReturnItems(
+                        order,
+                        units(event),
+                        it.restock(),
+                        shipped,
+                        it.refund(),
+                        new ReturnTerms(Provider.SIMULATED, true, it.unassigned()),
+                        Submission.of(event.id(), version));
             }
             default -> null;
         };

@@ -72,7 +72,8 @@ class StuckPaymentsIT {
                             told(unresolved, "UNRESOLVED (REFUND_UNKNOWN)", "nothing"));
 
             var answered = new PaymentInput.RefundAnswered(unresolved.orderId(), Returns.NONE);
-            new PaymentStates().save(connection, List.of(new Change<>(unresolved, Fixtures.after(unresolved, answered))));
+            new PaymentStates()
+                    .save(connection, List.of(new Change<>(unresolved, Fixtures.after(unresolved, answered))));
             stuckPayments.look();
 
             assertThat(meters.get("warren.payments.stuck").gauge().value()).isEqualTo(1);

@@ -78,9 +78,7 @@ public final class OpenOrders {
 
     private static ProblemException refusal(UserId user, String reason) {
         return new ProblemException(
-                HttpStatus.CONFLICT,
-                "OPEN_ORDERS",
-                "User %s cannot be erased yet. %s".formatted(user, reason));
+                HttpStatus.CONFLICT, "OPEN_ORDERS", "User %s cannot be erased yet. %s".formatted(user, reason));
     }
 
     private CompletableFuture<Hits> ask(RequestType<UserLookup, Hits> type, UserId user) {

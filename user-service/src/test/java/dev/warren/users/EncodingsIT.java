@@ -136,7 +136,8 @@ class EncodingsIT {
                 parkPersonal(CBOR, Cbor.encode(json)),
                 parkPersonal(PROTOBUF, Encodings.of(PROTOBUF).orElseThrow().fromJson("user.updated.v1", json)));
 
-        assertThat(caller.send("DELETE", "/users/" + id + "?force=true", "").status()).isEqualTo(202);
+        assertThat(caller.send("DELETE", "/users/" + id + "?force=true", "").status())
+                .isEqualTo(202);
 
         assertThat(letters).allMatch(path -> caller.get(path).status() == 404);
     }

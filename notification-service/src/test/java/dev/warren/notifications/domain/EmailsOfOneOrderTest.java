@@ -164,13 +164,15 @@ class EmailsOfOneOrderTest {
 
         for (Notify original : List.copyOf(sent)) {
             decide(original.alreadySent());
-            decide(new NotificationInput.SendAgain(ORDER, ADA, original.notice().topic().copy(1), null));
+            decide(new NotificationInput.SendAgain(
+                    ORDER, ADA, original.notice().topic().copy(1), null));
         }
 
         assertThat(sent)
                 .map(it -> it.notice().details().addressId())
                 .containsExactly(Fixtures.ADDRESS_ID, Fixtures.ADDRESS_ID, null, Fixtures.ADDRESS_ID);
-        assertThat(sent.get(2).notice().lines()).isEqualTo(sent.getFirst().notice().lines());
+        assertThat(sent.get(2).notice().lines())
+                .isEqualTo(sent.getFirst().notice().lines());
     }
 
     private void receive(Object event, long sequence) {

@@ -23,16 +23,35 @@ import org.jspecify.annotations.Nullable;
  */
 @Introspected
 public record AddressChange(
-        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE) String name,
-        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE) String company,
-        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE) String line1,
-        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE) String line2,
-        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE) String postalCode,
-        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE) String city,
-        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE) String region,
-        @NotNull(message = PRESENT) @Country(allowsUnknown = false)
-        @Schema(pattern = "^(" + Countries.REAL_CODES + ")$") String country,
-        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE) String phone,
+        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String name,
+
+        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String company,
+
+        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String line1,
+
+        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String line2,
+
+        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String postalCode,
+
+        @NotNull(message = PRESENT) @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String city,
+
+        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String region,
+
+        @NotNull(message = PRESENT)
+        @Country(allowsUnknown = false)
+        @Schema(pattern = "^(" + Countries.REAL_CODES + ")$")
+        String country,
+
+        @Nullable @Pattern(regexp = TEXT, message = TEXT_RULE)
+        String phone,
+
         @Nullable Long expectedVersion) {
 
     public Address toAddress() {

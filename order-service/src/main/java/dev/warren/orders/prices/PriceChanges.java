@@ -110,8 +110,9 @@ public final class PriceChanges {
 
     /** Returns the parts of a price's period that have no new price in its currency. The past needs none. */
     private static List<Price> uncovered(Price old, List<Price> prices, Instant now) {
-        List<Price> replacements = Price.sorted(
-                prices.stream().filter(it -> it.currency().equals(old.currency())).toList());
+        List<Price> replacements = Price.sorted(prices.stream()
+                .filter(it -> it.currency().equals(old.currency()))
+                .toList());
         if (replacements.isEmpty()) {
             return List.of(old);
         }

@@ -36,7 +36,10 @@ public final class Changes {
             }
             Optional<String> stale = command.submission()
                     .version()
-                    .mismatch("ORDER_CHANGED", "order " + order.id(), order.progress().sequence());
+                    .mismatch(
+                            "ORDER_CHANGED",
+                            "order " + order.id(),
+                            order.progress().sequence());
             return stale.isPresent() ? Decision.reject(stale.get()) : apply(order, command, now);
         } catch (Rejection rejection) {
             return Decision.reject(rejection.reason());
@@ -47,7 +50,8 @@ public final class Changes {
     private static boolean isRepeat(Order order, Change command) {
         return switch (command) {
             case CancelOrder _, CancelOwnOrder _ -> order instanceof Order.Cancelled;
-            case ChangeAddress it -> !(order instanceof Order.Cancelled) && it.addressId().equals(order.addressId());
+            case ChangeAddress it ->
+                !(order instanceof Order.Cancelled) && it.addressId().equals(order.addressId());
             case CorrectShipment it -> Shipments.hasTracking(order, it);
             case FulfillOrder it -> Shipments.isRepeat(order, it);
             case Ship it -> Shipments.isRepeat(order, it);
@@ -94,7 +98,8 @@ public final class Changes {
 
     /** Returns the order's history with the command's author, for the event that {@link #append} publishes first. */
     static History signed(Order order, Change command) {
-        return order.history().withAuthor(nextSequence(order), command.submission().author());
+        return order.history()
+                .withAuthor(nextSequence(order), command.submission().author());
     }
 
     static void requireRoomForCorrection(Order order) {

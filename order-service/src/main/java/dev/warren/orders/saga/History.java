@@ -35,7 +35,9 @@ public record History(
         List<Shipment> shipments,
         List<Return> returns,
         @Nullable Fulfillment fulfillment,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) Map<Long, String> authors) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<Long, String> authors) {
 
     public static final History NONE = new History(null, null, null, List.of(), List.of(), null, Map.of());
 

@@ -149,7 +149,10 @@ public sealed interface Order {
 
         /** Returns the end of the customer's right to cancel, or null if the customer has no such right. */
         public @Nullable Instant cancellableUntil(Duration window) {
-            return confirmedAt == null || window.isZero() || hasShipped() || Returns.withheld(this).isPositive()
+            return confirmedAt == null
+                            || window.isZero()
+                            || hasShipped()
+                            || Returns.withheld(this).isPositive()
                     ? null
                     : confirmedAt.plus(window);
         }

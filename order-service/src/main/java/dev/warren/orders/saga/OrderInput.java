@@ -116,7 +116,8 @@ public sealed interface OrderInput {
      * @param byOperator false for support, who may only cancel open units
      * @param unassigned what has gone back of the payment without naming units; null until payment-service has replied
      */
-    record ReturnTerms(Provider provider, boolean byOperator, @Nullable Money unassigned) {}
+    record ReturnTerms(
+            Provider provider, boolean byOperator, @Nullable Money unassigned) {}
 
     record ChangeAddress(OrderId orderId, UUID addressId, Submission submission) implements Change {
         public ChangeAddress(OrderId orderId, UUID addressId) {

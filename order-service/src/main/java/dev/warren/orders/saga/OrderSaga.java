@@ -20,10 +20,10 @@ import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
-import dev.warren.orders.saga.OrderInput.Change;
 import dev.warren.orders.saga.OrderInput.Answer;
 import dev.warren.orders.saga.OrderInput.ApprovalGranted;
 import dev.warren.orders.saga.OrderInput.ApprovalRefused;
+import dev.warren.orders.saga.OrderInput.Change;
 import dev.warren.orders.saga.OrderInput.CreditRefused;
 import dev.warren.orders.saga.OrderInput.CreditReleased;
 import dev.warren.orders.saga.OrderInput.CreditReserved;
@@ -196,10 +196,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         if (order.isFree()) {
             return afterCreditCheck(order, start, now);
         }
-        return publish(
-                new AwaitingCredit(
-                        order, start, now.plus(deadlines.get().creditDeadline())),
-                order.placed());
+        return publish(new AwaitingCredit(order, start, now.plus(deadlines.get().creditDeadline())), order.placed());
     }
 
     /** The order keeps its own list of approvers, so a later change of the setting does not affect it. */
@@ -225,8 +222,8 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
             AwaitingApproval it, List<String> approvers, String code, @Nullable String sku, Instant now) {
         var refusal = new Order.Refusal(approvers, code);
         Progress progress = it.progress().next(now).with(it.history().withRefusedSku(sku));
-        var cancelled =
-                new Cancelled(it.purchase(), progress, refusal.reason(), Cancellations.outstanding(it), null, null, refusal, null);
+        var cancelled = new Cancelled(
+                it.purchase(), progress, refusal.reason(), Cancellations.outstanding(it), null, null, refusal, null);
         return publish(cancelled, Events.cancelled(cancelled));
     }
 

@@ -73,7 +73,9 @@ public final class Returns {
         List<OrderLine> lines = order.purchase().lines();
         return sum(
                 order,
-                SelectedUnits.open(order).stream().map(it -> returned(lines, it, false)).toList());
+                SelectedUnits.open(order).stream()
+                        .map(it -> returned(lines, it, false))
+                        .toList());
     }
 
     /**
@@ -91,7 +93,8 @@ public final class Returns {
     }
 
     private static List<ReturnedUnits> select(Order order, List<Units> items, @Nullable Boolean shipped) {
-        List<OrderLine> lines = Changes.confirmed(order, "have a return").purchase().lines();
+        List<OrderLine> lines =
+                Changes.confirmed(order, "have a return").purchase().lines();
         return SelectedUnits.of(order, items, REFUNDABLE).stream()
                 .map(it -> returned(lines, it, shipped))
                 .toList();
@@ -178,7 +181,9 @@ public final class Returns {
      * withheld, a cancellation would refund that, so it cannot be the remedy.
      */
     private static void requireSomeGoods(Order after) {
-        if (!after.hasShipped() && SelectedUnits.open(after).isEmpty() && withheld(after).isZero()) {
+        if (!after.hasShipped()
+                && SelectedUnits.open(after).isEmpty()
+                && withheld(after).isZero()) {
             throw Rejection.conflict(
                     "order %s has shipped nothing, and none of its goods would remain. Cancel the order instead"
                             .formatted(after.id()));
@@ -192,7 +197,9 @@ public final class Returns {
     private static Money returnedSoFar(Order order) {
         return sum(
                 order,
-                order.history().returns().stream().flatMap(it -> it.items().stream()).toList());
+                order.history().returns().stream()
+                        .flatMap(it -> it.items().stream())
+                        .toList());
     }
 
     private static Money sum(Order order, List<ReturnedUnits> items) {

@@ -75,7 +75,8 @@ final class Shipments {
             throw Rejection.conflict(
                     "order %s is already fulfilled, by another request. Hand over nothing".formatted(order.id()));
         }
-        requireVersionIfChanged(order, command.submission(), command.submission().key() != null);
+        requireVersionIfChanged(
+                order, command.submission(), command.submission().key() != null);
         History history = Changes.signed(order, command).with(fulfillment(command));
         var fulfilled = new Order.Confirmed(
                 order.purchase(), order.progress().next(now).with(history), confirmed.confirmedAt(), now);
@@ -112,7 +113,8 @@ final class Shipments {
     }
 
     private static Fulfillment fulfillment(FulfillOrder command) {
-        return new Fulfillment(command.submission().key(), command.submission().version().isStated());
+        return new Fulfillment(
+                command.submission().key(), command.submission().version().isStated());
     }
 
     static Decision<Order, Void> ship(Order order, Ship command, Instant now) {
@@ -132,7 +134,8 @@ final class Shipments {
                 selected.stream().allMatch(it -> it.quantity() == it.count().open()));
         var shipment =
                 new Shipment(number, Changes.nextSequence(order), now, items, command.tracking(), 0, request(command));
-        return Changes.append(order, Changes.signed(order, command).with(shipment), now, it -> Events.shipped(it, shipment));
+        return Changes.append(
+                order, Changes.signed(order, command).with(shipment), now, it -> Events.shipped(it, shipment));
     }
 
     static Decision<Order, Void> correct(Order order, CorrectShipment command, Instant now) {
@@ -156,7 +159,8 @@ final class Shipments {
                 command.tracking(),
                 Changes.nextSequence(order),
                 before.request());
-        return Changes.append(order, Changes.signed(order, command).with(after), now, it -> Events.corrected(it, after));
+        return Changes.append(
+                order, Changes.signed(order, command).with(after), now, it -> Events.corrected(it, after));
     }
 
     private static List<SelectedUnits> select(Order order, Ship command) {
@@ -170,7 +174,8 @@ final class Shipments {
             String remedy = order.history().shipments().isEmpty()
                     ? "It was fulfilled without a body, so it has no shipment that could take tracking data"
                     : "To change the tracking data of a shipment, correct that shipment";
-            throw Rejection.conflict("order %s is already fulfilled, so hand over nothing. %s".formatted(order.id(), remedy));
+            throw Rejection.conflict(
+                    "order %s is already fulfilled, so hand over nothing. %s".formatted(order.id(), remedy));
         }
         return SelectedUnits.open(order);
     }

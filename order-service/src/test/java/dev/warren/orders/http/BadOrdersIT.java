@@ -80,7 +80,7 @@ class BadOrdersIT {
             /deliveryCountry            | "QQ"       | INVALID_VALUE | deliveryCountry             | "QQ"       | must be an ISO 3166-1 alpha-2 code such as "DE" but was "QQ"
             /items/0/taxRate            | "0.0887501" | INVALID_VALUE | items[0].taxRate           | "0.0887501" | at most six decimals
             /items/0/name               | "A\\nB"    | INVALID_VALUE | items[0].name               |            | without control characters
-            /locale                     | "de_DE"    | INVALID_VALUE | locale                      | "de_DE"    | a language tag
+            /locale                     | "German"   | INVALID_VALUE | locale                      | "German"   | a language tag
             /deliveryAddress            | {"name":"Ada","line1":"Weg 1","country":"DE"} | MISSING_FIELD | deliveryAddress.city | | must be present
             /deliveryAddress            | {"name":"Ada","line1":"Weg 1","city":"Bonn","country":"ZZ"} | INVALID_VALUE | deliveryAddress.country | "ZZ" | ISO 3166-1
             /charges                    | [null]     | MISSING_FIELD | charges[0]                  |            | must be

@@ -30,7 +30,7 @@ class ReceiptsIT {
     private static final String LISTED = Bodies.order("{\"sku\":\"TEA\",\"quantity\":3}");
     private static final String PRICED = Bodies.order(Bodies.item("TEA", "3", "12.50", "EUR"));
     private static final String ADDRESSED = Bodies.with(PRICED, """
-            "locale": "de-DE",
+            "locale": "de_de",
             "deliveryAddress": {"name": "Ada Lovelace", "line1": "Gartenweg 1", "city": "Bonn", "country": "DE"}""");
 
     @AutoClose
@@ -121,7 +121,8 @@ class ReceiptsIT {
         assertThat(service.get("/prices").text()).contains("\"name\":\"Green tea\",\"taxRate\":\"0.07\"");
 
         list("\"until\":\"2999-01-01T00:00:00Z\"", "\"from\":\"2999-01-01T00:00:00Z\",\"taxRate\":\"0.19\"");
-        prices("\"name\":\"Tea\"").problem(409, "CONFLICT");
+        prices("\"name\":\"Tea\"").problem(409, "PRICES_MISSING");
+        prices("\"from\":\"2020-01-01T00:00:00Z\"").problem(409, "CONFLICT");
         prices("\"name\":\" \"").problem(400, "INVALID_VALUE");
         prices("\"taxRate\":\"19\"").problem(400, "INVALID_VALUE");
         assertThat(service.get("/prices").json(200).findValuesAsText("taxRate"))
@@ -138,7 +139,9 @@ class ReceiptsIT {
         String dollars = """
                 {"prices": [{"sku": "TEA", "price": {"amount": "14.00", "currency": "USD"}}]}""";
 
-        assertThat(service.post("/prices", dollars).problem(409, "PRICES_MISSING").toString())
+        assertThat(service.post("/prices", dollars)
+                        .problem(409, "PRICES_MISSING")
+                        .toString())
                 .contains("TEA at EUR 12.50", "keep", "remove");
         prices("\"from\":\"2999-01-01T00:00:00Z\"").problem(409, "PRICES_MISSING");
         service.post("/prices", Bodies.with(dollars, "\"missing\":\"refuse\"")).problem(400, "INVALID_VALUE");
@@ -179,12 +182,17 @@ class ReceiptsIT {
         String shipping = "\"charges\":[{\"kind\":\"SHIPPING\",\"amount\":%s%%s}]".formatted(eur("4.90"));
         String withoutRate = Bodies.with(taxed, shipping.formatted(""));
 
-        assertThat(place(withoutRate, "shipped").problem(400, "MISSING_FIELD").get("field").asText())
+        assertThat(place(withoutRate, "shipped")
+                        .problem(400, "MISSING_FIELD")
+                        .get("field")
+                        .asText())
                 .isEqualTo("charges[0].taxRate");
-        String id = place(Bodies.with(taxed, shipping.formatted(",\"taxRate\":\"0.19\"")), "shipped").id();
+        String id = place(Bodies.with(taxed, shipping.formatted(",\"taxRate\":\"0.19\"")), "shipped")
+                .id();
 
         // An earlier release has stored such orders without the rate.
-        service.run("update orders set details = details::jsonb #- '{exactLines,1,taxRate}' where id = '%s'".formatted(id));
+        service.run(
+                "update orders set details = details::jsonb #- '{exactLines,1,taxRate}' where id = '%s'".formatted(id));
         assertThat(place(withoutRate, "shipped").id()).isEqualTo(id);
     }
 

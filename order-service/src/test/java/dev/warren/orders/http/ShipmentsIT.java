@@ -46,9 +46,8 @@ class ShipmentsIT {
     private final Set<UUID> disputed = ConcurrentHashMap.newKeySet();
     private final Set<PaymentHolds.Unassigned> unassigned = ConcurrentHashMap.newKeySet();
     private final RunningOrderService service = RunningOrderService.start(Map.of(FakeInstances.SETTING, "true"));
-    private final Somebody payments =
-            service.somebodyAnswersHolds(
-                    asked -> new PaymentHolds.Found(List.of(), List.copyOf(disputed), List.copyOf(unassigned), null));
+    private final Somebody payments = service.somebodyAnswersHolds(
+            asked -> new PaymentHolds.Found(List.of(), List.copyOf(disputed), List.copyOf(unassigned), null));
 
     @AfterAll
     void stop() throws InterruptedException {
@@ -74,7 +73,9 @@ class ShipmentsIT {
                 .doesNotContain("DHL");
         service.put("/orders/" + id + "/shipments/2", tracking).problem(404, "NOT_FOUND");
 
-        assertThat(post(id, "fulfill", "{'carrier':'UPS','expectedVersion':5}").json(202).hasNonNull("fulfilledAt"))
+        assertThat(post(id, "fulfill", "{'carrier':'UPS','expectedVersion':5}")
+                        .json(202)
+                        .hasNonNull("fulfilledAt"))
                 .isTrue();
         String body = "{'items':[{'line':1,'quantity':2}],'restock':true,'expectedVersion':7}";
         JsonNode returned = post(id, "returns", body, KEY, "a").json(202);
@@ -178,13 +179,26 @@ class ShipmentsIT {
         assertThat(List.of(
                         post(id, "cancel", "", "If-Match", stale),
                         post(id, "fulfill", "", "If-Match", stale),
-                        post(id, "returns", "{'items':[{'line':1,'quantity':1}],'restock':true}", KEY, "a", "If-Match", stale),
+                        post(
+                                id,
+                                "returns",
+                                "{'items':[{'line':1,'quantity':1}],'restock':true}",
+                                KEY,
+                                "a",
+                                "If-Match",
+                                stale),
                         service.client().send("PUT", path + "/address", address, "If-Match", stale),
-                        service.client().send("PUT", path + "/shipments/1", json("{'carrier':'UPS'}"), "If-Match", stale)))
+                        service.client()
+                                .send("PUT", path + "/shipments/1", json("{'carrier':'UPS'}"), "If-Match", stale)))
                 .allSatisfy(it -> it.problem(412, "PRECONDITION_FAILED"));
         post(id, "cancel", "{'expectedVersion':3}").problem(409, "ORDER_CHANGED");
         post(id, "cancel", "{'expectedVersion':4}").problem(409, "UNITS_SHIPPED");
-        post(id, "cancel", "{'refundShipped':true}", "If-Match", service.get(path).header("ETag"))
+        post(
+                        id,
+                        "cancel",
+                        "{'refundShipped':true}",
+                        "If-Match",
+                        service.get(path).header("ETag"))
                 .json(202);
     }
 

@@ -85,7 +85,8 @@ class StaffActionsIT {
         assertThat(placed.text()).doesNotContain("backend");
         assertThat(actionsFor(placed.id()))
                 .containsExactly("backend: the price EUR 9.00 of items[1]", "backend: the price EUR 4.90 of items[2]");
-        assertThat(service.client().get("/orders/" + placed.id() + "/events", "Authorization", "Bearer " + BACKEND)
+        assertThat(service.client()
+                        .get("/orders/" + placed.id() + "/events", "Authorization", "Bearer " + BACKEND)
                         .json(200)
                         .findValuesAsText("author"))
                 .containsExactly("backend");
@@ -126,7 +127,8 @@ class StaffActionsIT {
         try (var payments = service.nothingIsHeld()) {
             await().until(() -> post(path + "/fulfill", "", BACKEND).status() == 202);
         }
-        post(path + "/cancel", "{\"refundShipped\":true}", TestTokens.operator("night shift")).json(202);
+        post(path + "/cancel", "{\"refundShipped\":true}", TestTokens.operator("night shift"))
+                .json(202);
 
         assertThat(actionsFor(id)).containsExactly("backend: a fulfillment", "night shift: a cancellation");
     }
@@ -146,7 +148,9 @@ class StaffActionsIT {
                 service.client()
                         .send("PUT", path + "/shipments/1", "{\"carrier\":\"GLS\"}", headers)
                         .json(202);
-                assertThat(service.post(path + "/returns", unit, headers).json(202).findValuesAsText("requestedBy"))
+                assertThat(service.post(path + "/returns", unit, headers)
+                                .json(202)
+                                .findValuesAsText("requestedBy"))
                         .containsExactly("backend");
             }
         }

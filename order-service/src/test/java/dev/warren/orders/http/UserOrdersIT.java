@@ -104,7 +104,11 @@ class UserOrdersIT {
     void a_list_is_refused_at_once_if_it_is_clearly_too_large_and_never_if_it_fits(int lines, String name) {
         String user = UUID.randomUUID().toString();
         String named = name.isEmpty() ? "{\"sku\"" : "{\"name\":\"" + name + "\",\"sku\"";
-        service.post("/orders", Bodies.order(Bodies.items(lines)).replace(Bodies.USER, user).replace("{\"sku\"", named))
+        service.post(
+                        "/orders",
+                        Bodies.order(Bodies.items(lines))
+                                .replace(Bodies.USER, user)
+                                .replace("{\"sku\"", named))
                 .json(202);
         String list = "/orders?userId=" + user;
         int size = service.get(list).json().at("/items/0").toString().length();

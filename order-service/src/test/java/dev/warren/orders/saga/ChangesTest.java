@@ -184,7 +184,11 @@ class ChangesTest {
     @Test
     void the_history_names_the_author_of_each_change() {
         order.submit(new ChangeAddress(ORDER, ADDRESS, Submission.PLAIN.by("sam")));
-        order.submit(new Ship(ORDER, List.of(line(1, 1)), Tracking.NONE, Submission.of("a", 4L).by("anna")));
+        order.submit(new Ship(
+                ORDER,
+                List.of(line(1, 1)),
+                Tracking.NONE,
+                Submission.of("a", 4L).by("anna")));
         order.submit(new CorrectShipment(ORDER, 1, DHL, Submission.PLAIN.by("ben")));
         order.submit(new FulfillOrder(ORDER, Submission.of(null, 6L).by("kim")));
 

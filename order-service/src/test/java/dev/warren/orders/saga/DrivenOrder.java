@@ -78,7 +78,14 @@ final class DrivenOrder {
     }
 
     ReturnItems aReturn(Boolean shipped, boolean restock, Units... items) {
-        return new ReturnItems(ORDER, List.of(items), restock, shipped, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("key-" + version(), version()).by("sam"));
+        return new ReturnItems(
+                ORDER,
+                List.of(items),
+                restock,
+                shipped,
+                null,
+                new ReturnTerms(Provider.STRIPE, true, null),
+                Submission.of("key-" + version(), version()).by("sam"));
     }
 
     String ship(Units... items) {

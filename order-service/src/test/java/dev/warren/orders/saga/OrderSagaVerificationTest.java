@@ -161,7 +161,14 @@ class OrderSagaVerificationTest {
                 .mayReceive(new CancelOrder(ORDER))
                 .mayReceive(new OrderInput.ChangeAddress(ORDER, Fixtures.ADDRESS))
                 .mayReceive(new OrderInput.Ship(ORDER, unit, Tracking.NONE, Submission.of("key", null)))
-                .mayReceive(new OrderInput.ReturnItems(ORDER, unit, true, true, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", 4L)))
+                .mayReceive(new OrderInput.ReturnItems(
+                        ORDER,
+                        unit,
+                        true,
+                        true,
+                        null,
+                        new ReturnTerms(Provider.SIMULATED, true, null),
+                        Submission.of("key", 4L)))
                 .invariant(
                         "only an order that was paid has a shipment or a return",
                         it -> it.state() == null

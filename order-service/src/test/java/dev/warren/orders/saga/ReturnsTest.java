@@ -69,10 +69,23 @@ class ReturnsTest {
         ReturnItems first = order.aReturn(true, true, line(1, 1));
         order.submit(first);
 
-        assertThat(order.submit(new ReturnItems(ORDER, first.items(), true, true, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("b", 4L).by("kim"))))
+        assertThat(order.submit(new ReturnItems(
+                        ORDER,
+                        first.items(),
+                        true,
+                        true,
+                        null,
+                        new ReturnTerms(Provider.STRIPE, true, null),
+                        Submission.of("b", 4L).by("kim"))))
                 .startsWith("ORDER_CHANGED: ");
-        assertThat(order.submit(
-                        new ReturnItems(ORDER, first.items(), false, true, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of(first.submission().key(), 5L).by("sam"))))
+        assertThat(order.submit(new ReturnItems(
+                        ORDER,
+                        first.items(),
+                        false,
+                        true,
+                        null,
+                        new ReturnTerms(Provider.STRIPE, true, null),
+                        Submission.of(first.submission().key(), 5L).by("sam"))))
                 .startsWith("IDEMPOTENCY_KEY_REUSED: ");
         order.submit(new CancelOrder(ORDER, true, true, Submission.PLAIN));
         assertThat(order.submit(first)).isEqualTo("ignored");

@@ -268,7 +268,14 @@ class SagaTableTest {
             case "correct" -> new OrderInput.CorrectShipment(ORDER, 1, new Tracking("DHL", null, null));
             case "return" -> {
                 var unit = List.of(new OrderInput.Units(1, null, 1));
-                yield new OrderInput.ReturnItems(ORDER, unit, true, null, null, new ReturnTerms(Provider.SIMULATED, true, null), Submission.of("key", version));
+                yield new OrderInput.ReturnItems(
+                        ORDER,
+                        unit,
+                        true,
+                        null,
+                        null,
+                        new ReturnTerms(Provider.SIMULATED, true, null),
+                        Submission.of("key", version));
             }
             case "resend" -> new ResendRequest(ORDER);
             case "deadline", "early deadline" -> new DeadlinePassed(ORDER);

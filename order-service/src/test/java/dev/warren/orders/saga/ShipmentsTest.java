@@ -80,8 +80,10 @@ class ShipmentsTest {
         var first = new Ship(ORDER, null, DHL, Submission.of("anna", 3L));
         order.submit(first);
 
-        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", 3L)))).startsWith("ORDER_CHANGED: ");
-        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", null)))).contains("already fulfilled");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", 3L))))
+                .startsWith("ORDER_CHANGED: ");
+        assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.of("ben", null))))
+                .contains("already fulfilled");
         assertThat(order.submit(new Ship(ORDER, null, DHL, Submission.PLAIN))).contains("already fulfilled");
         assertThat(order.submit(first)).isEqualTo("ignored");
     }

@@ -27,7 +27,14 @@ class HoldRulesTest {
     void a_refund_holds_an_order_only_while_it_has_paid_units_to_ship() {
         var lines = List.of(goods("MUG", 1, "EUR 9.90"), goods("GIFT", 1, "EUR 0"));
         Order both = new Order.Confirmed(Fixtures.aPurchaseOf(lines), Fixtures.after(3));
-        var mug = new ReturnItems(ORDER, List.of(new Units(1, null, 1)), true, null, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("a", 3L));
+        var mug = new ReturnItems(
+                ORDER,
+                List.of(new Units(1, null, 1)),
+                true,
+                null,
+                null,
+                new ReturnTerms(Provider.STRIPE, true, null),
+                Submission.of("a", 3L));
         Order onlyGift = ((Decided<Order, Void>) Changes.decide(both, mug, Fixtures.START)).state();
         var refunded = new Found(List.of(ORDER.value()), List.of());
         var disputed = new Found(List.of(), List.of(ORDER.value()));

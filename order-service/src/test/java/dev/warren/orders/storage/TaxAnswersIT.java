@@ -38,9 +38,18 @@ class TaxAnswersIT {
     @Test
     void an_order_has_its_taxes_and_its_returns_by_rate_and_an_unknown_one_is_left_out() throws SQLException {
         Order shipped = Fixtures.aPartlyShippedOrder();
-        var teaAndShipping = new History.Return(2, 5, Fixtures.START, List.of(
+        var teaAndShipping = new History.Return(
+                2,
+                5,
+                Fixtures.START,
+                List.of(
                         new ReturnedUnits(1, "TEA", 1, true, eur("9.67")),
-                        new ReturnedUnits(2, null, 1, false, eur("4.90"))), false, eur("14.57"), null, new History.Request("another-key", new UUID(0, 3)), null);
+                        new ReturnedUnits(2, null, 1, false, eur("4.90"))),
+                false,
+                eur("14.57"),
+                null,
+                new History.Request("another-key", new UUID(0, 3)),
+                null);
         Order order = shipped.with(shipped.progress().with(shipped.history().with(teaAndShipping)));
         try (var connection = DATABASE.getConnection()) {
             OrderRows.TABLE.save(connection, List.of(new Change<>(null, order)));

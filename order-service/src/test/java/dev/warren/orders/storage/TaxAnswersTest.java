@@ -29,7 +29,14 @@ class TaxAnswersTest {
         var purchase = Fixtures.aPurchaseOf(List.of(Fixtures.goods("BOOK", 3, "USD 100.00"), tax));
         Order order = new Order.Confirmed(purchase, Fixtures.after(4), START, START);
         for (long version = 4; version < 7; version++) {
-            var oneBook = new ReturnItems(ORDER, List.of(new Units(1, null, 1)), true, null, null, new ReturnTerms(Provider.STRIPE, true, null), Submission.of("k" + version, version));
+            var oneBook = new ReturnItems(
+                    ORDER,
+                    List.of(new Units(1, null, 1)),
+                    true,
+                    null,
+                    null,
+                    new ReturnTerms(Provider.STRIPE, true, null),
+                    Submission.of("k" + version, version));
             order = ((Decided<Order, Void>) Changes.decide(order, oneBook, START)).state();
         }
 

@@ -165,7 +165,6 @@ class UpgradeCheckIT {
     /** As format 16 stores it. An empty rate is omitted. */
     private static String line(String kind, String rate) {
         return """
-                {"kind":"%s","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"}%s}"""
-                .formatted(kind, rate.isEmpty() ? "" : ",\"taxRate\":\"" + rate + "\"");
+                {"kind":"%s","quantity":1,"unitPrice":{"amount":"1.00","currency":"EUR"}%s}""".formatted(kind, rate.isEmpty() ? "" : ",\"taxRate\":\"" + rate + "\"");
     }
 }

@@ -67,9 +67,7 @@ public final class Adoption {
     /** The provider's records have the refund's key for longer than it honors the key. */
     public Refund refund(GiveBack call) {
         Returns made = lost.mayAffect(call.orderId()) ? provider.look(call.captureReference()) : Returns.NONE;
-        return made.refund(call.key())
-                .or(() -> withdrawnEarlier(call, made))
-                .orElseGet(() -> call.sendTo(provider));
+        return made.refund(call.key()).or(() -> withdrawnEarlier(call, made)).orElseGet(() -> call.sendTo(provider));
     }
 
     /** A withdrawn refund leaves no record at the provider. Only the next refund of the same return reveals it. */

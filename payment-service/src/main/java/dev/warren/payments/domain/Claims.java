@@ -25,7 +25,10 @@ public record Claims(Map<Integer, Claim> returns, List<OperatorDecision> decisio
      * @param closed the part of it that was closed without paying
      */
     public record OperatorDecision(
-            String owed, Money refund, Money closed, @Nullable String author) {}
+            String owed,
+            Money refund,
+            Money closed,
+            @Nullable String author) {}
 
     public Claims with(int number, Claim claim) {
         var all = new HashMap<>(returns);

@@ -136,8 +136,8 @@ final class Debts {
                 && !payment.claims().isDecided(refund)
                 && (number.isPresent() || payment.bill().isRetry(refund))) {
             // Paying it again would also release what else of its return is undecided.
-            boolean comesSecond = number.isPresent()
-                    && owed.stream().anyMatch(it -> it.id().equals(RETURN + number.get()));
+            boolean comesSecond =
+                    number.isPresent() && owed.stream().anyMatch(it -> it.id().equals(RETURN + number.get()));
             List<OwedAction> actions = comesSecond ? List.of() : unlessWaiting(DECIDE);
             add(refund.key(), refund.amount(), OwedCause.REFUND_CANCELLED, actions);
         }

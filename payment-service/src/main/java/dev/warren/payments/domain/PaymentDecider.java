@@ -86,7 +86,8 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                         it.locale());
             case OrderEvent.OrderCancelled it -> new OrderCancelled(it.orderId(), it.userId(), it.total());
             case OrderEvent.ItemsReturned it ->
-                new ItemsReturned(it.orderId(), it.userId(), it.total(), it.number(), it.refund(), it.items(), it.unassigned());
+                new ItemsReturned(
+                        it.orderId(), it.userId(), it.total(), it.number(), it.refund(), it.items(), it.unassigned());
             default ->
                 throw new IllegalArgumentException("payment-service does not consume "
                         + event.getClass().getSimpleName()
@@ -128,7 +129,9 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
         Billed next = earlier != null && after instanceof Captured it && input instanceof StaffCommand command
                 ? Repeats.remember(earlier, it, command)
                 : after;
-        Mode captureMode = earlier == null && after instanceof Captured ? mode : before.bill().mode();
+        Mode captureMode = earlier == null && after instanceof Captured
+                ? mode
+                : before.bill().mode();
         return next.with(next.bill().with(captureMode, Versions.after(before, after)));
     }
 
@@ -233,7 +236,7 @@ public final class PaymentDecider implements Decider<OrderId, Payment, PaymentIn
                     case MethodChosen wish -> refused(it, wish);
                     case RefundAsked wish -> staff.giveBack(it, wish, now);
                     case DecisionMade wish -> staff.decide(it, wish, now);
-                    case RepaymentRecorded wish 
+                    case RepaymentRecorded wish
                     when !StaffRefunds.repayable(it).isEmpty() -> staff.repaid(it, wish.sender(), now);
                     case RepaymentRecorded wish ->
                         it.returns().has(RefundStatus.REPAID) ? alreadyDone(it, wish) : refused(it, wish);

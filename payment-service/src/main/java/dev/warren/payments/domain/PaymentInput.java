@@ -126,8 +126,7 @@ public sealed interface PaymentInput {
             UUID key,
             @Nullable Money amount,
             @Nullable Money expectedRemaining,
-            Sender sender)
-            implements StaffCommand {
+            Sender sender) implements StaffCommand {
 
         public RefundAsked(OrderId orderId, UUID key, @Nullable Money amount) {
             this(orderId, key, amount, null, Sender.UNKNOWN);

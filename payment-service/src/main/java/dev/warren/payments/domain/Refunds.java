@@ -139,7 +139,8 @@ record Refunds(ProviderTerms terms) {
             Claim claim = entry.getValue();
             boolean isUnchanged = claim.equals(before.claims().returns().get(entry.getKey()));
             if (lapsed.isPositive() && isUnchanged && !claim.isInherited()) {
-                Money known = MoneyUtils.max(claim.unassigned().minus(lapsed), it.bill().zero());
+                Money known = MoneyUtils.max(
+                        claim.unassigned().minus(lapsed), it.bill().zero());
                 claims = claims.with(entry.getKey(), claim.decided(claim.amount(), known));
             }
         }
@@ -232,7 +233,12 @@ record Refunds(ProviderTerms terms) {
         String capture = it.receipt().capture();
         var calls = it.returns().refunds(RefundStatus.ASKED).stream()
                 .<ProviderCall>map(refund -> new ProviderCall.GiveBack(
-                        it.orderId(), refund.key(), capture, refund.amount(), asking.validUntil(terms), basis(it, refund)))
+                        it.orderId(),
+                        refund.key(),
+                        capture,
+                        refund.amount(),
+                        asking.validUntil(terms),
+                        basis(it, refund)))
                 .toList();
         return Decided.of(
                 it.asking(asking),
@@ -243,16 +249,19 @@ record Refunds(ProviderTerms terms) {
     /** Refunds are listed in the order in which the payment learned of them, so a repeated call has the same basis. */
     private static @Nullable RefundBasis basis(Captured it, Refund refund) {
         // The provider refuses a refund above its own remainder, but that includes what was repaid by hand or withheld.
-        boolean takesAll = !it.returns().has(RefundStatus.REPAID) && it.withheld().isZero();
+        boolean takesAll =
+                !it.returns().has(RefundStatus.REPAID) && it.withheld().isZero();
         if (it.bill().isOfCancellation(refund) && takesAll) {
             return null;
         }
-        Claim claim = it.claims().returnOf(refund).map(it.claims().returns()::get).orElse(null);
+        Claim claim =
+                it.claims().returnOf(refund).map(it.claims().returns()::get).orElse(null);
         boolean isOvertaken = claim != null && it.unassigned().isGreaterThan(claim.unassigned());
         Stream<String> refunds =
                 it.returns().refunds().stream().map(Refund::key).takeWhile(key -> !key.equals(refund.key()));
-        Stream<String> chargebacks =
-                isOvertaken ? Stream.empty() : it.returns().lostDisputes().stream().map(Dispute::reference);
+        Stream<String> chargebacks = isOvertaken
+                ? Stream.empty()
+                : it.returns().lostDisputes().stream().map(Dispute::reference);
         return new RefundBasis(
                 Stream.concat(refunds, chargebacks).collect(toUnmodifiableSet()), claim == null ? null : claim.units());
     }

@@ -42,8 +42,9 @@ public final class Repeats {
         boolean wasPartial = payment.requests().get(first.key()) instanceof RefundRequest it && it.partial();
         return (again.amount() == null ? !wasPartial : again.amount().equals(first.amount()))
                 ? Decision.ignore()
-                : Decision.reject("the idempotency key was already used for a refund of %s; use a new key for a new refund"
-                        .formatted(first.amount()));
+                : Decision.reject(
+                        "the idempotency key was already used for a refund of %s; use a new key for a new refund"
+                                .formatted(first.amount()));
     }
 
     /** Stores the key of a command that has led from one state to the other. */
@@ -52,8 +53,9 @@ public final class Repeats {
         if (key == null) {
             return after;
         }
-        boolean isPartial =
-                command instanceof RefundAsked it && it.amount() != null && it.amount().isLessThan(before.left());
+        boolean isPartial = command instanceof RefundAsked it
+                && it.amount() != null
+                && it.amount().isLessThan(before.left());
         return after.with(
                 name(after, command, key), new RefundRequest(command.sender().requestId(), key, isPartial));
     }

@@ -93,11 +93,12 @@ record StaffRefunds(Refunds refunds) {
     /** Returns whether a refund at the provider repeats a failed one, or more has gone back since its return. */
     private static boolean mayBePaidSince(Captured it, List<Refund> failed) {
         List<Refund> all = it.returns().refunds();
-        if (failed.stream().anyMatch(refund -> all.stream()
-                .skip(all.indexOf(refund))
-                .anyMatch(later -> later.counts()
-                        && !later.key().startsWith(RefundBasis.OWN_KEYS)
-                        && later.amount().equals(refund.amount())))) {
+        if (failed.stream()
+                .anyMatch(refund -> all.stream()
+                        .skip(all.indexOf(refund))
+                        .anyMatch(later -> later.counts()
+                                && !later.key().startsWith(RefundBasis.OWN_KEYS)
+                                && later.amount().equals(refund.amount())))) {
             return true;
         }
         Money unassigned = it.unassigned();
@@ -148,7 +149,8 @@ record StaffRefunds(Refunds refunds) {
                         || refund.status() == RefundStatus.REPLACED
                         || refund.status() == RefundStatus.CANCELLED)
                 .toList();
-        long debts = unpaid.stream().filter(refund -> !it.bill().isRetry(refund)).count();
+        long debts =
+                unpaid.stream().filter(refund -> !it.bill().isRetry(refund)).count();
         return it.returns().has(RefundStatus.REPAID)
                 || !it.claims().decisions().isEmpty()
                 || debts > 1 && !areOfWholePayment(it, unpaid)
@@ -157,7 +159,8 @@ record StaffRefunds(Refunds refunds) {
 
     /** Two refunds of the whole payment are attempts to pay one debt. */
     private static boolean areOfWholePayment(Captured it, List<Refund> unpaid) {
-        return unpaid.stream().allMatch(refund -> refund.amount().equals(it.bill().amount()));
+        return unpaid.stream()
+                .allMatch(refund -> refund.amount().equals(it.bill().amount()));
     }
 
     private static List<Money> amounts(List<Refund> refunds) {
@@ -166,7 +169,8 @@ record StaffRefunds(Refunds refunds) {
 
     Decision<Payment, ProviderCall> decide(Captured it, DecisionMade decision, Instant now) {
         Optional<Owed> owed = Owed.of(it).stream()
-                .filter(item -> item.id().equals(decision.owed()) && item.actions().contains(OwedAction.DECIDE))
+                .filter(item ->
+                        item.id().equals(decision.owed()) && item.actions().contains(OwedAction.DECIDE))
                 .findFirst();
         if (owed.isEmpty()) {
             return Decision.reject(("the payment of order %s has no %s to decide on. Read its `owed`, and choose an"

@@ -190,7 +190,8 @@ class PaymentController {
             HttpRequest<?> http, String id, @Body @Nullable PaymentVersion body, Caller caller) throws SQLException {
         Sender sender = StaffCommands.sender(http, caller, body == null ? null : body.expectedVersion());
         PaymentSummary payment = payment(id, caller);
-        return staff.submit(caller, "a repayment", payment, new RepaymentRecorded(new OrderId(payment.orderId()), sender));
+        return staff.submit(
+                caller, "a repayment", payment, new RepaymentRecorded(new OrderId(payment.orderId()), sender));
     }
 
     /**
@@ -237,7 +238,8 @@ class PaymentController {
                             + " Send the payment's version as expectedVersion");
         }
         var command = new DecisionMade(new OrderId(payment.orderId()), body.owed(), body.refund(), sender);
-        return staff.submit(caller, "a decision to refund %s for %s".formatted(body.refund(), body.owed()), payment, command);
+        return staff.submit(
+                caller, "a decision to refund %s for %s".formatted(body.refund(), body.owed()), payment, command);
     }
 
     private void requireSupported(String field, @Nullable Money amount) {

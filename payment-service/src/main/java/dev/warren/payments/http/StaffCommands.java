@@ -64,7 +64,10 @@ final class StaffCommands {
 
     static Sender sender(HttpRequest<?> http, Caller caller, @Nullable Long expectedVersion) {
         return new Sender(
-                caller.author(), IdempotencyKeys.of(http), UUID.randomUUID(), ExpectedVersion.of(http, expectedVersion));
+                caller.author(),
+                IdempotencyKeys.of(http),
+                UUID.randomUUID(),
+                ExpectedVersion.of(http, expectedVersion));
     }
 
     /** @param action names the command in the log line that records its author */
@@ -74,8 +77,8 @@ final class StaffCommands {
                 .exceptionallyCompose(StaffCommands::withCode)
                 .thenApply(after -> {
                     log.info("Staff action by {}: {} for order {}", caller.name(), action, command.orderId());
-                    MutableHttpResponse<PaymentSummary> response =
-                            HttpResponse.<PaymentSummary>accepted().body(PaymentSummary.of(after, payment.capturedAt()));
+                    MutableHttpResponse<PaymentSummary> response = HttpResponse.<PaymentSummary>accepted()
+                            .body(PaymentSummary.of(after, payment.capturedAt()));
                     return Repeats.isRepeat(command, after) ? response.header("Idempotent-Replayed", "true") : response;
                 });
     }

@@ -78,7 +78,8 @@ public final class Booking {
 
     /** A repayment stands even if the provider pays the refund after all, because the customer then got both. */
     private static Optional<String> causeOfReversal(Entry entry, Snapshot snapshot) {
-        Stream<Movement> same = snapshot.outflows().stream().filter(it -> it.key().equals(entry.key()));
+        Stream<Movement> same =
+                snapshot.outflows().stream().filter(it -> it.key().equals(entry.key()));
         return switch (entry.type()) {
             case SALE, REPAYMENT -> Optional.empty();
             case REFUND ->

@@ -48,7 +48,10 @@ public final class Ledger {
             fixed("author", "text", Entry::author),
             fixed("currency", "text", it -> it.amount().getCurrencyUnit().getCode()),
             fixed("amount_minor", "bigint", it -> it.amount().getAmountMinorLong()),
-            fixed("parts", "text", it -> Json.write(it.parts().stream().map(StoredPart::of).toList())),
+            fixed(
+                    "parts",
+                    "text",
+                    it -> Json.write(it.parts().stream().map(StoredPart::of).toList())),
             fixed("units", "text", it -> it.units().isEmpty() ? null : Json.write(it.units())));
 
     /** The limit is a subquery, so that the planner follows the index whatever it estimates for the period. */

@@ -38,7 +38,9 @@ final class TaxLookup implements Taxes {
     @Override
     public Optional<List<OfOrder>> of(List<UUID> orderIds) {
         try {
-            return Optional.of(requests.ask(TAXES, new OrderTaxes(orderIds), DEADLINE).join().orders());
+            return Optional.of(requests.ask(TAXES, new OrderTaxes(orderIds), DEADLINE)
+                    .join()
+                    .orders());
         } catch (CompletionException failure) {
             if (orderIds.size() > 1
                     && failure.getCause() instanceof RequestException it

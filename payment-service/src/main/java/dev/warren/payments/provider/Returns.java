@@ -32,8 +32,7 @@ public record Returns(List<Refund> refunds, List<Dispute> disputes) {
     /** With whatever the news add; news come late, twice and in any order. */
     public Returns with(Returns news) {
         var byKey = new LinkedHashMap<String, Refund>();
-        Stream.concat(refunds.stream(), news.refunds.stream())
-                .forEach(it -> byKey.merge(it.key(), it, Returns::later));
+        Stream.concat(refunds.stream(), news.refunds.stream()).forEach(it -> byKey.merge(it.key(), it, Returns::later));
         var byReference = new LinkedHashMap<String, Dispute>();
         Stream.concat(disputes.stream(), news.disputes.stream())
                 .forEach(it -> byReference.merge(

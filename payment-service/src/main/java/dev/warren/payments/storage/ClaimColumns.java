@@ -23,7 +23,10 @@ final class ClaimColumns {
     record ReturnDetails(long refundMinor, long unassignedMinor, boolean inherited, List<ReturnedUnits> items) {}
 
     record StoredDecision(
-            String owed, long refundMinor, long closedMinor, @Nullable String author) {}
+            String owed,
+            long refundMinor,
+            long closedMinor,
+            @Nullable String author) {}
 
     private ClaimColumns() {}
 

@@ -9,7 +9,6 @@ import dev.warren.payments.domain.PaymentHoldsReply;
 import dev.warren.payments.domain.PaymentStatus;
 import dev.warren.payments.provider.Mode;
 import dev.warren.payments.provider.PaymentProvider;
-import dev.warren.payments.provider.Returns;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
@@ -155,7 +154,8 @@ public final class Payments {
             throws SQLException {
         return matching(
                 last -> read(NEEDS_SOMEBODY, last, owner.orElse(LOWEST), owner.orElse(ABOVE_ALL), limit),
-                it -> Owed.needsOperator(it) && !(mode == Mode.LIVE && ((Billed) it).bill().mode() == Mode.TEST),
+                it -> Owed.needsOperator(it)
+                        && !(mode == Mode.LIVE && ((Billed) it).bill().mode() == Mode.TEST),
                 below.orElse(ABOVE_ALL),
                 limit);
     }

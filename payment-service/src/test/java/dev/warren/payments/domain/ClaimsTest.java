@@ -18,8 +18,8 @@ import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.PaymentEvent;
 import dev.warren.events.PaymentStep;
 import dev.warren.events.ReturnedUnits;
-import dev.warren.payments.Fixtures;
 import dev.warren.messaging.Decision.Decided;
+import dev.warren.payments.Fixtures;
 import dev.warren.payments.domain.Payment.Captured;
 import dev.warren.payments.domain.Payment.Unresolved;
 import dev.warren.payments.domain.PaymentInput.DecisionMade;
@@ -117,7 +117,8 @@ class ClaimsTest {
 
     @Test
     void a_return_gets_what_an_earlier_refund_has_left_and_the_rest_if_that_is_cancelled() {
-        var partlyPaid = after(aCapturedPayment(), shown("-by-amount", FORTY, RefundStatus.PENDING), returned(1, TEN, FORTY));
+        var partlyPaid =
+                after(aCapturedPayment(), shown("-by-amount", FORTY, RefundStatus.PENDING), returned(1, TEN, FORTY));
         assertThat(asked(partlyPaid)).containsExactly("-return-1-1 EUR 2.50");
 
         assertThat(asked(after(partlyPaid, shown("-by-amount", FORTY, RefundStatus.CANCELLED))))
@@ -180,7 +181,8 @@ class ClaimsTest {
         assertThat(owed(cancelled)).containsExactly("cancellation EUR 10.00 CLOSED_EARLIER [REFUND, REPAID]");
         assertThat(owed(after(cancelled, new RefundAsked(ORDER, new UUID(0, 1), null))))
                 .isEmpty();
-        assertThat(owed(after(cancelled, new RepaymentRecorded(ORDER, seeing(cancelled))))).isEmpty();
+        assertThat(owed(after(cancelled, new RepaymentRecorded(ORDER, seeing(cancelled)))))
+                .isEmpty();
     }
 
     @Test
@@ -189,7 +191,8 @@ class ClaimsTest {
         assertThat(asked(after(aCapturedPayment(), inDashboard("re_1", TEN), inherited)))
                 .containsExactly("-return-1-1 EUR 10.00");
 
-        var overtaken = after(aDisputedPayment(), inherited, inDashboard("re_1", TEN), dispute(PaymentStep.Outcome.WON));
+        var overtaken =
+                after(aDisputedPayment(), inherited, inDashboard("re_1", TEN), dispute(PaymentStep.Outcome.WON));
         assertThat(owed(overtaken)).containsExactly("return-1 EUR 10.00 UNASSIGNED_MONEY [DECIDE]");
     }
 
@@ -342,7 +345,10 @@ class ClaimsTest {
     @Test
     void after_a_repayment_the_refund_of_a_cancellation_does_not_follow_one_in_the_dashboard() {
         var repaid = after(
-                aCapturedPayment(), FIRST, shown("-return-1-1", TEN, RefundStatus.FAILED), new RepaymentRecorded(ORDER));
+                aCapturedPayment(),
+                FIRST,
+                shown("-return-1-1", TEN, RefundStatus.FAILED),
+                new RepaymentRecorded(ORDER));
         var inDashboard = Returns.of(new Refund("re_1", TEN, RefundStatus.SUCCEEDED, "re_1"));
 
         var decision = new PaymentDecider(Fixtures.TERMS).decide(repaid, CANCELLED, LATER);

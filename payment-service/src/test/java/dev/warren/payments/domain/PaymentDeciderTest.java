@@ -132,7 +132,8 @@ class PaymentDeciderTest {
         given(aPaymentBeingRefunded())
                 .when(DEADLINE)
                 .expectState(aPaymentBeingRefunded().asking(new Asking(START, 0, LATER.plusSeconds(12))))
-                .expectEffects(new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL, null));
+                .expectEffects(
+                        new GiveBack(ORDER, "refund-" + ORDER, "capture-reference", TOTAL, KEYS_VALID_UNTIL, null));
     }
 
     @Test

@@ -12,7 +12,8 @@ class AdmissionTest {
 
     private Instant now = Instant.EPOCH;
     private final Admission admission = new Admission(() -> now);
-    private final List<Permit> running = Stream.generate(() -> admission.tryAcquire().orElseThrow())
+    private final List<Permit> running = Stream.generate(
+                    () -> admission.tryAcquire().orElseThrow())
             .limit(Admission.MOST_EXPORTS)
             .toList();
 

@@ -165,7 +165,8 @@ class RefundsHttpIT {
         String path = "/payments/" + payment(order).get("id").asText();
         String tag = client.get(path).header("ETag");
         String body = "{\"amount\":{\"amount\":\"10.00\",\"currency\":\"EUR\"}}";
-        Function<String, Answer> send = key -> client.post(path + "/refunds", body, "Idempotency-Key", key, "If-Match", tag);
+        Function<String, Answer> send =
+                key -> client.post(path + "/refunds", body, "Idempotency-Key", key, "If-Match", tag);
         send.apply("first").json(202);
 
         send.apply("second").problem(412, "PRECONDITION_FAILED");

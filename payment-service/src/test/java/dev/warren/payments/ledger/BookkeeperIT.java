@@ -69,12 +69,8 @@ class BookkeeperIT {
         books.capture(1, march(1));
         books.change(1, march(2), "return-1-1 11.90 SUCCEEDED", "a 1.00 SUCCEEDED", "b 2.00 FAILED");
         books.change(1, march(3), "return-1-1 11.90 SUCCEEDED", "a 1.00 REPAID", "b 2.00 REPAID");
-        books.run(
-                "update payments set refund_authors = ?, return_details = ?",
-                """
-                {"refund-%1$s-a": "ann", "repaid:refund-%1$s-a": "bob", "refund-%1$s-b": "ann"}"""
-                        .formatted(TestBooks.order(1)),
-                """
+        books.run("update payments set refund_authors = ?, return_details = ?", """
+                {"refund-%1$s-a": "ann", "repaid:refund-%1$s-a": "bob", "refund-%1$s-b": "ann"}""".formatted(TestBooks.order(1)), """
                 {"1": {"refundMinor": 1190, "items": [{"line": 2, "sku": "MUG", "quantity": 1, "shipped": true}]}}""");
 
         assertThat(books.entries())

@@ -77,7 +77,10 @@ class LostEntriesIT {
 
         assertThat(books.lines())
                 .containsExactly(
-                        "1 SALE 42.50", "1 REFUND -1.00", "3 reversal of REFUND 1.00", "4 REFUND -2.00",
+                        "1 SALE 42.50",
+                        "1 REFUND -1.00",
+                        "3 reversal of REFUND 1.00",
+                        "4 REFUND -2.00",
                         "8 REFUND -3.00");
     }
 
@@ -87,7 +90,10 @@ class LostEntriesIT {
         String intent = charge(march(3));
         restore(intent);
         assertThat(books.entries())
-                .extracting(Entry::providerReference, Entry::time, it -> it.account().paymentId())
+                .extracting(
+                        Entry::providerReference,
+                        Entry::time,
+                        it -> it.account().paymentId())
                 .containsExactly(tuple(intent, march(3), null));
 
         refund(march(9), intent, 4250);
@@ -124,7 +130,9 @@ class LostEntriesIT {
 
         assertThat(books.lines()).containsExactly("3 SALE 42.50", "9 SALE 42.50", "9 reversal of SALE -42.50");
         assertThat(books.entries())
-                .extracting(it -> it.account().orderId(), it -> it.parts().getFirst().isTaxKnown())
+                .extracting(
+                        it -> it.account().orderId(),
+                        it -> it.parts().getFirst().isTaxKnown())
                 .containsExactly(tuple(order, false), tuple(TestBooks.order(2), true), tuple(order, false));
     }
 

@@ -103,8 +103,7 @@ public final class TestBooks {
         run("""
                 insert into payments (order_id, payment_id, user_id, amount_minor, currency, method, requested_at,
                     status, updated_at, is_cancelled, asking_since, attempts, deadline)
-                values (?, md5(?::text)::uuid, ?, 4250, 'EUR', 'pm', ?, 'CAPTURING', ?, false, now(), 1, now())""",
-                order, order, order, time, time);
+                values (?, md5(?::text)::uuid, ?, 4250, 'EUR', 'pm', ?, 'CAPTURING', ?, false, now(), 1, now())""", order, order, order, time, time);
         run("""
                 update payments set status = 'CAPTURED', capture_reference = ?, sequence = 1, said_at = updated_at
                 where order_id = ?""", reference, order);
@@ -124,8 +123,7 @@ public final class TestBooks {
         String refunds = fields(movements)
                 .filter(it -> !it[0].startsWith("du_"))
                 .map(it -> """
-                        {"key":"%s","amount":{"amount":"%s","currency":"EUR"},"status":"%s","reference":%s}"""
-                        .formatted(
+                        {"key":"%s","amount":{"amount":"%s","currency":"EUR"},"status":"%s","reference":%s}""".formatted(
                                 it[0].startsWith("re_") ? it[0] : "refund-" + order + "-" + it[0],
                                 it[1],
                                 it[2],
@@ -134,8 +132,7 @@ public final class TestBooks {
         String disputes = fields(movements)
                 .filter(it -> it[0].startsWith("du_"))
                 .map(it -> """
-                        {"reference":"%s","amount":{"amount":"%s","currency":"EUR"},"outcome":"%s"}"""
-                        .formatted(it[0], it[1], it[2]))
+                        {"reference":"%s","amount":{"amount":"%s","currency":"EUR"},"outcome":"%s"}""".formatted(it[0], it[1], it[2]))
                 .collect(joining(","));
         String details = "{\"returns\":{\"refunds\":[%s],\"disputes\":[%s]}}".formatted(refunds, disputes);
         run("update payments set details = ?, updated_at = ? where order_id = ?", details, time, order);

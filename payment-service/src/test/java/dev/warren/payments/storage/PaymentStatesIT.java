@@ -206,7 +206,9 @@ class PaymentStatesIT {
         forgetWhatEarlierReleasesDoNotStore();
         var payments = new Payments(DATABASE);
 
-        assertThat(payments.needingSomebody(ALL, ALL, 2)).map(PaymentSummary::orderId).containsExactly(ORDER.value());
+        assertThat(payments.needingSomebody(ALL, ALL, 2))
+                .map(PaymentSummary::orderId)
+                .containsExactly(ORDER.value());
         assertThat(payments.openOrders(Fixtures.USER.value(), 2)).containsExactly(ORDER.value());
     }
 
@@ -228,13 +230,15 @@ class PaymentStatesIT {
         save(new Change<>(null, Fixtures.after(Fixtures.aDisputedPayment(), Fixtures.CANCELLED)));
         var inquiry = new Dispute("dispute-reference", Fixtures.TOTAL, LATER, null, null, null, true);
         var news = new PaymentInput.RefundAnswered(ORDER, new Returns(List.of(), List.of(inquiry)));
-        assertThat(Fixtures.after(load(ORDER).get(ORDER), news).captured().left()).isEqualTo(Money.parse("EUR 0"));
+        assertThat(Fixtures.after(load(ORDER).get(ORDER), news).captured().left())
+                .isEqualTo(Money.parse("EUR 0"));
 
         forgetWhatEarlierReleasesDoNotStore();
         Payment held = Fixtures.after(load(ORDER).get(ORDER), news);
 
         assertThat(Fixtures.owed(held)).containsExactly("cancellation EUR 42.50 EARLIER_RELEASE [REFUND, REPAID]");
-        Sender operator = Fixtures.operator(null, ExpectedVersion.of(held.captured().version()));
+        Sender operator =
+                Fixtures.operator(null, ExpectedVersion.of(held.captured().version()));
         assertThat(Fixtures.owed(Fixtures.after(held, new PaymentInput.RepaymentRecorded(ORDER, operator))))
                 .isEmpty();
         assertThat(PaymentStatus.of(Fixtures.after(held, Fixtures.dispute(PaymentStep.Outcome.WON))))

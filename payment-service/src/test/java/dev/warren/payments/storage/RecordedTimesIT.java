@@ -137,7 +137,9 @@ class RecordedTimesIT {
 
     private static List<Instant> captureTimes() throws SQLException {
         return Sql.select(
-                DATABASE, "select captured_at from payments where captured_at is not null", it -> it.time("captured_at"));
+                DATABASE,
+                "select captured_at from payments where captured_at is not null",
+                it -> it.time("captured_at"));
     }
 
     private static List<Instant> chargebackTimes() throws SQLException {

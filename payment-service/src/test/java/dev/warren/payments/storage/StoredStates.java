@@ -3,7 +3,6 @@ package dev.warren.payments.storage;
 import static dev.warren.payments.Fixtures.LATER;
 import static dev.warren.payments.Fixtures.ORDER;
 import static dev.warren.payments.Fixtures.START;
-import static dev.warren.payments.Fixtures.aBill;
 
 import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.PaymentRefusal;
@@ -54,7 +53,8 @@ final class StoredStates {
 
     static Payment awaitingFunds() {
         return Fixtures.after(
-                Fixtures.aCapturedPayment(), shown(new Refund("re_1", TEN, RefundStatus.PENDING, "re_1", "hash", true)));
+                Fixtures.aCapturedPayment(),
+                shown(new Refund("re_1", TEN, RefundStatus.PENDING, "re_1", "hash", true)));
     }
 
     static Payment capturedIn(Mode mode) {

@@ -76,7 +76,8 @@ final class RemoteLists {
             try {
                 return read(instance, list, authorization);
             } catch (HttpClientException e) {
-                if (e instanceof HttpClientResponseException refused && refused.code() == HttpStatus.CONFLICT.getCode()) {
+                if (e instanceof HttpClientResponseException refused
+                        && refused.code() == HttpStatus.CONFLICT.getCode()) {
                     throw tooLong("the pages of GET " + list);
                 }
                 // The exception's message can quote the response.

@@ -98,7 +98,8 @@ class AccessIT {
             erase(ada + "?force=true", TestTokens.customer(ada)).problem(403, "FORBIDDEN");
             assertThat(isErased(ada)).isFalse();
 
-            assertThat(erase(ada + "?force=true", TestTokens.operator()).status()).isEqualTo(202);
+            assertThat(erase(ada + "?force=true", TestTokens.operator()).status())
+                    .isEqualTo(202);
             assertThat(isErased(ada)).isTrue();
             assertThat(erase(ada, TestTokens.customer(ada)).status())
                     .as("a repeated erasure")

@@ -35,7 +35,6 @@ import dev.warren.messaging.States.Change;
 import dev.warren.users.Fixtures;
 import dev.warren.users.domain.Account;
 import dev.warren.users.domain.Answer;
-import dev.warren.users.domain.Answer;
 import dev.warren.users.domain.Credit;
 import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.domain.Reservation;
@@ -132,7 +131,9 @@ class AccountStatesIT {
         assertThat(erases(LATER.plusSeconds(15))).as("no order has followed").isTrue();
 
         save(account, account.with(new Reservation.Paid(ORDER, USER, NOTHING, Answer.first(LATER))));
-        assertThat(erases(LATER.plusSeconds(1))).as("the check has seen the order").isTrue();
+        assertThat(erases(LATER.plusSeconds(1)))
+                .as("the check has seen the order")
+                .isTrue();
     }
 
     private boolean erases(Instant now) throws SQLException {

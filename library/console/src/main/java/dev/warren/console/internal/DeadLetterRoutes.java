@@ -80,7 +80,10 @@ final class DeadLetterRoutes {
      * @param redrives the latest bulk redrive, if there is one
      * @param count of all dead letters of the group, if one is listed
      */
-    private record Letters<T>(@JsonUnwrapped Page<T> page, List<Redrive> redrives, @Nullable Long count) {}
+    private record Letters<T>(
+            @JsonUnwrapped Page<T> page,
+            List<Redrive> redrives,
+            @Nullable Long count) {}
 
     private DeadLetterRoutes() {}
 

@@ -138,7 +138,9 @@ public final class ScheduledEvents {
         List<Copy> copies = Sql.select(
                 database,
                 "select type, properties " + POSTPONED + "limit " + MOST_READ,
-                row -> new Copy(row.text("type"), WireProperties.read(row.bytes("properties")).getMessageId()),
+                row -> new Copy(
+                        row.text("type"),
+                        WireProperties.read(row.bytes("properties")).getMessageId()),
                 values);
         // A message has two rows after a crash, and from its return until the broker's confirmation deletes the first.
         Map<String, Long> counts = copies.size() < MOST_READ

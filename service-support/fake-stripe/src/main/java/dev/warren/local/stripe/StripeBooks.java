@@ -145,7 +145,8 @@ public final class StripeBooks {
         long left = intent.path("amount").asLong()
                 - returned(intent).mapToLong(it -> it.path("amount").asLong()).sum();
         long amount = Long.parseLong(form.getOrDefault("amount", Long.toString(left)));
-        if (objects.of("dispute", intent).anyMatch(it -> text(it, "status").matches("needs_response|under_review|lost"))) {
+        if (objects.of("dispute", intent)
+                .anyMatch(it -> text(it, "status").matches("needs_response|under_review|lost"))) {
             return Reply.invalid("charge_disputed");
         }
         if (!text(intent, "status").equals("succeeded") || amount < 1 || amount > left) {

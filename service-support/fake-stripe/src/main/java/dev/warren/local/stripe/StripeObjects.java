@@ -24,8 +24,14 @@ final class StripeObjects {
     static final Comparator<String> BY_AGE =
             Comparator.comparingInt(String::length).thenComparing(id -> id);
 
-    private static final Set<String> WAITING =
-            Set.of("requires_action", "processing", "pending", "needs_response", "under_review", "warning_needs_response", "warning_under_review");
+    private static final Set<String> WAITING = Set.of(
+            "requires_action",
+            "processing",
+            "pending",
+            "needs_response",
+            "under_review",
+            "warning_needs_response",
+            "warning_under_review");
 
     private final InstantSource clock;
     private final Consumer<JsonNode> listener;

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param field the request's {@code expectedVersion}, or null
  * @param header the versions that {@code If-Match} allows; null if the header is absent or {@code *}
  */
-public record ExpectedVersion(@Nullable Long field, @Nullable Set<Long> header) {
+public record ExpectedVersion(
+        @Nullable Long field, @Nullable Set<Long> header) {
 
     /** The sender stated no version. */
     public static final ExpectedVersion NONE = new ExpectedVersion(null, null);

@@ -43,7 +43,10 @@ record Gateway(
     private static CompletionStage<?> receive(NettyHttpRequest<?> request) {
         return request.byteBody() instanceof AvailableByteBody
                 ? CompletableFuture.completedFuture(null)
-                : request.byteBody().split(SplitBackpressureMode.FASTEST).buffer().thenAccept(it -> it.close());
+                : request.byteBody()
+                        .split(SplitBackpressureMode.FASTEST)
+                        .buffer()
+                        .thenAccept(it -> it.close());
     }
 
     private CompletionStage<MutableHttpResponse<?>> forwardAdmitted(NettyHttpRequest<?> request, Target target) {

@@ -169,7 +169,8 @@ public class RequestDeadline extends PipelineCustomizer {
                 isResponding = false;
                 unanswered--;
             }
-            context.write(message, isEnd && isLate ? written.unvoid().addListener(ChannelFutureListener.CLOSE) : written);
+            context.write(
+                    message, isEnd && isLate ? written.unvoid().addListener(ChannelFutureListener.CLOSE) : written);
         }
 
         @Override

@@ -163,12 +163,7 @@ class UpstreamConnectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "\r\n",
-                "Content-Length: 1\r\n\r\ny",
-                "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
-            })
+    @ValueSource(strings = {"\r\n", "Content-Length: 1\r\n\r\ny", "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n"})
     void a_caller_that_leaves_before_the_response(String rest) throws IOException {
         String method = rest.contains("Upgrade") ? "GET " : "PUT ";
 

@@ -83,10 +83,7 @@ public final class OrdersCommand extends CommandGroup {
                 done(() -> door.get("/payments?needsSomebody=true&limit=200")).get("items")) {
             out().printf(
                             "The payment for order %s has been %s since %s: %s%n",
-                            text(it, "orderId"),
-                            text(it, "status"),
-                            time(it, "updatedAt"),
-                            remedy(it));
+                            text(it, "orderId"), text(it, "status"), time(it, "updatedAt"), remedy(it));
             for (JsonNode owed : it.path("owed")) {
                 out().printf(
                                 "  It owes %s %s for %s: %s%n",

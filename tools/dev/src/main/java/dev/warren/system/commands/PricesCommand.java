@@ -112,7 +112,13 @@ public final class PricesCommand extends CommandGroup {
         }
         var named = new NamedColumns(skuColumn, amountColumn, nameColumn, taxColumn);
         var contents = new PriceFile(
-                        zone, ignored == null ? List.of() : ignored, named, sheet, currency, charset(encoding), err()::println)
+                        zone,
+                        ignored == null ? List.of() : ignored,
+                        named,
+                        sheet,
+                        currency,
+                        charset(encoding),
+                        err()::println)
                 .read(file);
         if (dry) {
             PriceFile.write(contents.prices(), zone, forCsv(spec.commandLine().getOut()));

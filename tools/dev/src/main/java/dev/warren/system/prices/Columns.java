@@ -276,7 +276,8 @@ final class Columns {
             case PRICES -> "To import it, rename it to amount, in place of the other column";
             case CURRENCIES -> "To import it, rename it to currency";
             case RATES ->
-                table.headings().size() > column && !table.headings().get(column).isEmpty()
+                table.headings().size() > column
+                                && !table.headings().get(column).isEmpty()
                         ? "If it holds the rates in percent, and not amounts or codes, add --tax-column "
                                 + quoted(column)
                         : "To import it, give it the heading tax_rate";

@@ -48,8 +48,7 @@ final class PriceImport {
                             "TAX_RATE_REQUIRED",
                             problem,
                             "Give each its rate in a column tax_rate, or 0% if it is exempt.");
-                case AMBIGUOUS_RATE ->
-                    refusal("PRICES_AMBIGUOUS", problem, "Give its rate in a column tax_rate.");
+                case AMBIGUOUS_RATE -> refusal("PRICES_AMBIGUOUS", problem, "Give its rate in a column tax_rate.");
             };
         }
         for (Change change : changes) {

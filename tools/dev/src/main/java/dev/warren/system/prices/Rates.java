@@ -48,7 +48,9 @@ final class Rates {
                     cell,
                     " It can mean %s or %s%%, so write the one that you mean."
                             .formatted(
-                                    percent.movePointRight(2).stripTrailingZeros().toPlainString() + "%",
+                                    percent.movePointRight(2)
+                                                    .stripTrailingZeros()
+                                                    .toPlainString() + "%",
                                     percent.toPlainString()));
         }
         if (percent.signum() < 0

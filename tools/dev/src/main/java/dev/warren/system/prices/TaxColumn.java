@@ -22,8 +22,8 @@ record TaxColumn(String heading, int index, List<Row> rows) {
     private static final Pattern NAMES_PERCENT = Pattern.compile("(?i)%|percent|pct|prozent");
 
     /** "Price incl. VAT" and "VAT amount" state that they hold money. */
-    private static final Pattern NAMES_MONEY = Pattern.compile(
-            "price|preis|prix|precio|prezzo|prijs|cost|rrp|amount|betrag|montant|importe|total"
+    private static final Pattern NAMES_MONEY =
+            Pattern.compile("price|preis|prix|precio|prezzo|prijs|cost|rrp|amount|betrag|montant|importe|total"
                     + "|\\b(gross|brutto|net(to)?|in[ck]l?|ex[ck]?l?|(in|ex)cluding|with(out)?|zzgl|ohne|hors)\\b");
 
     private static final Pattern NUMBER = Pattern.compile("'?\\d\\d?([.,]\\d+)?");

@@ -83,8 +83,8 @@ class PriceImportTest {
         var jam = new Price("JAM", Money.parse("EUR 4.00"), null, null);
         var mug = new Price("MUG", Money.parse("GBP 7.00"), null, null);
 
-        var changes = changes(
-                List.of(EUROS, DOLLARS, jam, mug), List.of(jam, DOLLARS, tea("EUR 11.00", null, null)), REFUSE);
+        var changes =
+                changes(List.of(EUROS, DOLLARS, jam, mug), List.of(jam, DOLLARS, tea("EUR 11.00", null, null)), REFUSE);
 
         assertThat(changes).hasSize(1);
         assertThat(PriceImport.lines(changes.getFirst()))
@@ -96,8 +96,7 @@ class PriceImportTest {
         Price named = EUROS.with("Tea", ExactRate.parse("0.07"));
         Price free = tea("EUR 0.00", null, null);
 
-        assertThat(changes(List.of(named), List.of(EUROS), REFUSE))
-                .isEmpty();
+        assertThat(changes(List.of(named), List.of(EUROS), REFUSE)).isEmpty();
         assertThat(after(named, SALE, KEEP))
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(it).isEqualTo(it.with(named.name(), named.taxRate())));
@@ -161,9 +160,7 @@ class PriceImportTest {
     }
 
     private static List<Price> after(Price listed, Price imported, Missing missing) {
-        return changes(List.of(listed), List.of(imported), missing)
-                .getFirst()
-                .after();
+        return changes(List.of(listed), List.of(imported), missing).getFirst().after();
     }
 
     private static Price tea(String amount, @Nullable Instant from, @Nullable Instant until) {

@@ -226,7 +226,8 @@ final class Customers {
             ask(
                     edge,
                     new Call.Place(user.value(), key, amount),
-                    new IdempotentOrders(edge.commands()).place(new OrderInput.PlaceOrder(purchase.apply(new OrderId(world.newId())))),
+                    new IdempotentOrders(edge.commands())
+                            .place(new OrderInput.PlaceOrder(purchase.apply(new OrderId(world.newId())))),
                     Placed::order);
         }
 

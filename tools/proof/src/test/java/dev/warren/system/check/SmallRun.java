@@ -108,8 +108,7 @@ public final class SmallRun {
         say("user.credit-released.v1", order, 2, order, cancelled, euros(0), null);
         row(order, euros(500), "CANCELLED", "INSUFFICIENT_CREDIT", "NOTHING", 2);
         run.reservations.add(new Reservation(order, ADA, "RELEASED", euros(0)));
-        run.payments.add(
-                new Payment(null, order, null, "TOMBSTONE", null, null, null, null, null, null, false));
+        run.payments.add(new Payment(null, order, null, "TOMBSTONE", null, null, null, null, null, null, false));
         told(order, "ORDER_CANCELLED");
     }
 

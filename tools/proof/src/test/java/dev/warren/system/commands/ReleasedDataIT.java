@@ -151,7 +151,8 @@ class ReleasedDataIT {
         for (JsonNode request : expected.path("requests that return their first result")) {
             assertThat(repeat(request).expect(202).get("id")).as("%s", request).isEqualTo(request.get("id"));
         }
-        for (var order : expected.path("orders with refunds, returns or shipments").properties()) {
+        for (var order :
+                expected.path("orders with refunds, returns or shipments").properties()) {
             assertNothingHasMoved(order.getKey(), order.getValue());
         }
         assertExportIsUnchanged(expected.path("export"));
@@ -170,7 +171,10 @@ class ReleasedDataIT {
             return orders.put(path, request.get("body"));
         }
         return request.has("body")
-                ? orders.post(path, request.get("body"), Map.of("Idempotency-Key", request.get("key").asText()))
+                ? orders.post(
+                        path,
+                        request.get("body"),
+                        Map.of("Idempotency-Key", request.get("key").asText()))
                 : orders.post(path);
     }
 
@@ -196,10 +200,11 @@ class ReleasedDataIT {
             List<String> released =
                     export.get("lines").valueStream().map(JsonNode::asText).toList();
             await().ignoreException(IOException.class)
-                    .untilAsserted(() -> assertThat(orders.text(export.get("path").asText())
-                                    .lines()
-                                    .filter(line -> !line.matches("sale,.*,1\\.00")))
-                            .containsExactlyElementsOf(released));
+                    .untilAsserted(
+                            () -> assertThat(orders.text(export.get("path").asText())
+                                            .lines()
+                                            .filter(line -> !line.matches("sale,.*,1\\.00")))
+                                    .containsExactlyElementsOf(released));
         }
     }
 

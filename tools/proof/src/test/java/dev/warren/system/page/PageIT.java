@@ -158,7 +158,8 @@ class PageIT {
         try {
             visit.page().reload();
             assertThat(visit.stage("CONFIRMED")).containsText("Confirmed 7 today");
-            assertThat(visit.page().locator(".figures")).hasText("Placed13 todayConfirmed9 todayIn progress1 todayCancelled3 today");
+            assertThat(visit.page().locator(".figures"))
+                    .hasText("Placed13 todayConfirmed9 todayIn progress1 todayCancelled3 today");
         } finally {
             visit.page().unrouteAll();
         }

@@ -141,7 +141,9 @@ class ShippingPageIT {
         visit.sees("order-address", "3 Ash Road");
         isRefusedAfter(() -> change(path, "/fulfill", Map.of("carrier", "DHL")), "Cancel order", "Cancel order");
         isRefusedAfter(
-                () -> shop.put(path + "/shipments/1", Map.of("carrier", "UPS")).expect(202), "Correct", "Save tracking");
+                () -> shop.put(path + "/shipments/1", Map.of("carrier", "UPS")).expect(202),
+                "Correct",
+                "Save tracking");
         visit.sees("order-shipments", "UPS");
         var oneMug = Map.<String, Object>of("items", List.of(Map.of("line", 1, "quantity", 1)), "restock", false);
         isRefusedAfter(

@@ -62,11 +62,14 @@ final class Desk {
         }
         Unit unit = pick(random, units);
         Place place = unit.place;
-        Integer refund = namedRefund(world, random, world.goods.toGiveUp(unit.line, place).orElseThrow());
+        Integer refund = namedRefund(
+                world, random, world.goods.toGiveUp(unit.line, place).orElseThrow());
         Boolean shipped = oneIn(random, 4) ? null : place == Place.WITH_CUSTOMER;
         var body = new Return(unit.line, shipped, refund);
         var guard = new Guard(world.newKey(), order.version());
-        String text = role + (place == Place.OPEN ? " cancels " : " enters the return of ") + unit
+        String text = role
+                + (place == Place.OPEN ? " cancels " : " enters the return of ")
+                + unit
                 + (refund == null ? "" : ", refund " + refund);
         return new Request(text, () -> world.shop.takeBack(role, body, guard), () -> {
                     SUPPORT_STAYS_IN_ITS_ROLE.require(

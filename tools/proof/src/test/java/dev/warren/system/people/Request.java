@@ -66,7 +66,9 @@ final class Request {
             KEY_MAKES_A_REPEAT.require(!reply.hasEffect(), "the repeat of an accepted request had an effect");
         } else if (reply.isAccepted()) {
             VERSION_IS_OBEYED.require(
-                    guard.version() == null || guard.version() == before || !reply.hasEffect(), "the version was %s", before);
+                    guard.version() == null || guard.version() == before || !reply.hasEffect(),
+                    "the version was %s",
+                    before);
             wasAccepted = true;
             consequence.run();
         }

@@ -75,7 +75,8 @@ final class Shop {
     record Cancellation(boolean refundShipped, boolean refundWithheld) {}
 
     /** The return of one unit. */
-    record Return(int line, @Nullable Boolean shipped, @Nullable Integer refund) {}
+    record Return(
+            int line, @Nullable Boolean shipped, @Nullable Integer refund) {}
 
     private static final Duration CANCELLATION_WINDOW = Duration.ofHours(2);
 
@@ -95,7 +96,8 @@ final class Shop {
         List<LineCount> counts = LineCount.of(order);
         var open = new TreeMap<Integer, Integer>();
         for (int i = 0; i < counts.size(); i++) {
-            if (order.purchase().lines().get(i).kind() == OrderLine.Kind.GOODS && counts.get(i).open() > 0) {
+            if (order.purchase().lines().get(i).kind() == OrderLine.Kind.GOODS
+                    && counts.get(i).open() > 0) {
                 open.put(i + 1, counts.get(i).open());
             }
         }
@@ -162,7 +164,8 @@ final class Shop {
                 Owed.needsOperator(payment),
                 Owed.of(payment),
                 Euros.of(payment.unassigned()),
-                Euros.sum(payment.returns().refunds(RefundStatus.REPAID).stream().map(Refund::amount)));
+                Euros.sum(
+                        payment.returns().refunds(RefundStatus.REPAID).stream().map(Refund::amount)));
     }
 
     /** @param amount null for all that remains */

@@ -92,8 +92,8 @@ final class Stripe implements PaymentProvider {
     int returned() {
         int lost = dispute != null && dispute.outcome() == Outcome.LOST ? Euros.of(dispute.amount()) : 0;
         return lost
-                + Euros.sum(
-                        refunds(RefundStatus.PENDING, RefundStatus.SUCCEEDED).stream().map(Refund::amount));
+                + Euros.sum(refunds(RefundStatus.PENDING, RefundStatus.SUCCEEDED).stream()
+                        .map(Refund::amount));
     }
 
     List<Refund> refunds(RefundStatus... statuses) {

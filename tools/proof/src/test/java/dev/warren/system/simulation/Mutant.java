@@ -28,8 +28,8 @@ import dev.warren.orders.saga.Deadlines;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderSaga;
-import dev.warren.payments.domain.Answer;
 import dev.warren.orders.saga.Submission;
+import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Payment;
 import dev.warren.payments.domain.PaymentInput;
 import dev.warren.payments.domain.ProviderCall;
@@ -252,7 +252,9 @@ enum Mutant {
                     ? Tampered.with(
                             it,
                             "submission",
-                            Submission.of("at-" + state.progress().sequence(), state.progress().sequence()))
+                            Submission.of(
+                                    "at-" + state.progress().sequence(),
+                                    state.progress().sequence()))
                     : input,
             now))),
     FORGETS_EARLIER_RETURNS(orders((decider, state, input, now) ->
