@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Derives the entries that bring the ledger of one order up to a state of its payment. It does no I/O. */
 public final class Booking {
 
-    private static final String REVERSED = "REVERSED";
-
     private final List<Entry> entries;
     private final int known;
     private final String captureReference;
@@ -47,7 +45,7 @@ public final class Booking {
     /** Returns the reversals that take a payment off the order, because another order has adopted it. */
     static List<Entry> release(List<Entry> booked, String captureReference, Instant now) {
         var booking = new Booking(booked, captureReference);
-        booking.standing().reversed().forEach(it -> booking.reverse(it, now, REVERSED));
+        booking.standing().reversed().forEach(it -> booking.reverse(it, now, "REVERSED"));
         return booking.added();
     }
 
@@ -87,7 +85,7 @@ public final class Booking {
                         .map(it -> it.status().equals("CANCELLED") ? "CANCELLED" : "FAILED")
                         .findFirst();
             case CHARGEBACK ->
-                same.anyMatch(it -> it.amount().equals(entry.gross())) ? Optional.empty() : Optional.of(REVERSED);
+                same.anyMatch(it -> it.amount().equals(entry.gross())) ? Optional.empty() : Optional.of("REVERSED");
         };
     }
 
