@@ -15,6 +15,7 @@ import dev.warren.payments.domain.ProviderCall.Look;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.OutcomeUnknownException;
 import dev.warren.payments.provider.PaymentProvider;
+import dev.warren.payments.provider.Refund;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import dev.warren.payments.provider.Returns;
 import dev.warren.payments.provider.simulated.SimulatedProvider;
@@ -75,14 +76,16 @@ public final class ProviderCalls implements Effects<PaymentInput, ProviderCall> 
     }
 
     /**
-     * A withdrawn refund is reported together with its cause, from which the next refund is calculated. A failed one is
-     * reported with the refunds that exist already, so that none of them is later taken for its replacement.
+     * A withdrawn refund is reported together with its cause, from which the next refund is calculated. One that has
+     * failed since is reported with the other refunds, so that no older one is later taken for its replacement.
      */
     private Returns giveBack(GiveBack call) {
-        var refund = Returns.of(adoption == null ? call.sendTo(provider) : adoption.refund(call));
-        return refund.has(RefundStatus.WITHDRAWN) || refund.has(RefundStatus.FAILED)
-                ? refund.with(look(call.captureReference()))
-                : refund;
+        Refund refund = adoption == null ? call.sendTo(provider) : adoption.refund(call);
+        boolean hasFailedLater = refund.status() == RefundStatus.FAILED && refund.reference() != null;
+        Returns reply = Returns.of(refund);
+        return refund.status() == RefundStatus.WITHDRAWN || hasFailedLater
+                ? reply.with(look(call.captureReference()))
+                : reply;
     }
 
     private Returns look(String captureReference) {

@@ -181,7 +181,7 @@ class PaymentTableTest {
             capturing               | returned         | impossible
             declined                | returned         | impossible
             captured                | returned         | REFUNDING, calls GiveBack
-            captured                | returned, free   | ignore
+            captured                | returned, free   | CAPTURED
             refunding               | returned         | REFUNDING
             refunded                | returned         | REFUNDED
             refund failed           | returned         | REFUND_FAILED

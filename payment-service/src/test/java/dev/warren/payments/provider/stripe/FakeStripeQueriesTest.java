@@ -15,11 +15,13 @@ import com.stripe.service.V1Services;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.payments.Fixtures;
+import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,12 @@ class FakeStripeQueriesTest {
             .setApiBase(stripe.uri().toString())
             .build()
             .v1();
+
+    /** Stripe's library formats indexes in the default locale, which {@link StripeApi} corrects when it is loaded. */
+    @BeforeAll
+    static void useLatinDigits() throws IllegalAccessException {
+        MethodHandles.lookup().ensureInitialized(StripeApi.class);
+    }
 
     private String create(String order) throws StripeException {
         now = now.plusSeconds(1);

@@ -122,7 +122,7 @@ class PriceImportTest {
                 tea("EUR 10.00", null, MARCH).with(null, ExactRate.parse("0.07")),
                 tea("EUR 10.00", MARCH, null).with(null, ExactRate.parse("0.19")));
 
-        assertThatThrownBy(() -> changes(listed, List.of(EUROS), REFUSE))
+        assertThatThrownBy(() -> changes(listed, List.of(EUROS), REMOVE))
                 .hasMessageContainingAll("PRICES_AMBIGUOUS", "0.07, 0.19", "tax_rate");
     }
 
