@@ -79,6 +79,10 @@ final class Debt {
         int due = total - (refundShipped ? 0 : delivered) - (refundWithheld ? 0 : withheld);
         least = Math.max(least, due);
         most = Math.max(most, due);
+        if (!refundWithheld) {
+            // Warren lists what was waived, and an operator may still pay it by name.
+            covered = Math.max(covered, withheld);
+        }
     }
 
     /** @param meant the units that the operator had in mind; none for goodwill */
