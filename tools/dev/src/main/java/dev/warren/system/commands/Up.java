@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -170,6 +171,10 @@ public final class Up implements Callable<Integer> {
             // Nothing is deleted before this point, so a refused command loses no data.
             prepareData(next, runs);
             before.trustHere(home);
+            if (before.tls()) {
+                // The upgrade's check may have loaded certificates that have been renewed since.
+                SSLContext.setDefault(home.certificates().context());
+            }
             return new Launch(home, before, next, environment, steps).up(wanted);
         }
     }

@@ -3,6 +3,7 @@ package dev.warren.system.launcher;
 import dev.warren.internal.connections.Failures;
 import dev.warren.local.errors.LocalException;
 import dev.warren.orders.upgrade.UpgradeCheck;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public record LocalUpgrade(Home home, PreviousStart previous) {
         UpgradeCheck check = UpgradeCheck.of(state.secured(), environment);
         if (database.isNew() || (!database.isOursRunning() && hasPassed(check))) {
             return;
+        }
+        if (Files.exists(home.certificates().authority())) {
+            state.trustHere(home);
         }
         boolean servicesRun = state.instances().stream().anyMatch(state::runs);
         List<String> problems;
