@@ -73,9 +73,8 @@ services:
       - ./deploy/postgres/services:/etc/warren/services:ro,z
 
   rabbitmq:
-    # RabbitMQ cannot be downgraded. If a newer version wrote the volume, set WARREN_RABBITMQ_IMAGE to its image.
-    # Move up by one series at a time. First copy /var/lib/rabbitmq while the broker is stopped. Before and after each
-    # move, run: docker compose exec rabbitmq rabbitmqctl enable_feature_flag all
+    # RabbitMQ cannot be downgraded, so this default never moves existing data. A new installation sets a newer image in
+    # .env, as in docs/getting-started/run.md. To move an existing broker, see docs/operations/upgrades.md.
     image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
     hostname: rabbitmq
     # Docker's default can be as low as 1,024, and each connection and stream file takes one.
@@ -147,12 +146,13 @@ services:
       - 127.0.0.1:8025:8025
 
   # Refuses a setting in .env that would reach no service. It mounts the folder, because .env may be missing.
+  # It also builds the image of the other jobs. The stage "trial" has the command demo, unlike that of a live shop.
   settings:
     image: warren-system
     build:
       context: .
       dockerfile: deploy/docker/Dockerfile
-      target: system
+      target: trial
     entrypoint: ["java", "-XX:TieredStopAtLevel=1", "-cp", "app.jar", "dev.warren.system.production.DotEnvCheck", "/checkout"]
     network_mode: none
     # Only its owner may be able to read .env. The option z would relabel the whole checkout.

@@ -72,6 +72,23 @@ tests:
                 The daily backup or its verification fails. Run deploy/production/shop compose logs backup.
               runbook: docs/operations/runbooks.md#the-backup-is-old
 
+  # A backup finds damaged pages, and a later one finds none.
+  - interval: 1m
+    input_series:
+      - series: warren_backup_damage_timestamp_seconds
+        values: 0 0 100 100 0 0
+    alert_rule_test:
+      - { eval_time: 1m, alertname: WarrenDatabaseDamaged, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: WarrenDatabaseDamaged
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: The last full backup has found damaged pages in the database
+              description: The sound backups are kept. Restore the shop on another disk.
+              runbook: docs/operations/runbooks.md#the-database-is-damaged
+      - { eval_time: 5m, alertname: WarrenDatabaseDamaged, exp_alerts: [] }
+
   # The shop has no destination by choice.
   - interval: 1m
     input_series:

@@ -46,6 +46,15 @@ groups:
             The container backup or node-exporter is down. Run deploy/production/shop up.
           runbook: docs/operations/runbooks.md#the-backup-is-old
 
+      - alert: WarrenDatabaseDamaged
+        expr: warren_backup_damage_timestamp_seconds > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The last full backup has found damaged pages in the database"
+          description: >-
+            The sound backups are kept. Restore the shop on another disk.
+          runbook: docs/operations/runbooks.md#the-database-is-damaged
+
       - alert: WarrenServerUnmonitored
         expr: up{job="server"} == 0
         for: 5m

@@ -69,7 +69,8 @@ services:
 
   rabbitmq:
     <<: *server
-    image: rabbitmq:4.2-management
+    # "shop up" chooses the series. A shop for which it has not done so yet is from a release that ran 4.2.
+    image: rabbitmq:${WARREN_BROKER_SERIES:-4.2}-management
     hostname: rabbitmq
     # Docker's default can be as low as 1,024, and each connection and stream file takes one.
     ulimits: { nofile: 65536 }

@@ -1,6 +1,10 @@
 # The tag names the Debian release, because another C library can sort text differently and so corrupt indexes.
 FROM postgres:17-trixie AS database
-RUN apt-get update && apt-get install -y --no-install-recommends pgbackrest ca-certificates && rm -rf /var/lib/apt/lists/*
+# The watchdog of pgBackRest reads its traffic with ss, from iproute2.
+RUN apt-get update && apt-get install -y --no-install-recommends pgbackrest ca-certificates iproute2 \
+    && rm -rf /var/lib/apt/lists/*
+# Without them, a backup would copy a damaged page unnoticed. This applies only to a new database.
+ENV POSTGRES_INITDB_ARGS=--data-checksums
 
 # A separate image, so that a new release of Warren does not restart PostgreSQL.
 FROM database AS backup

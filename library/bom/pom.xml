@@ -22,6 +22,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.warren</groupId>
+                <artifactId>warren-common</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.warren</groupId>
                 <artifactId>warren-console</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -14,6 +14,9 @@
 
     <properties>
         <module.name>dev.warren.messaging</module.name>
+        <!-- These tests are the last in the queue to end, so they must be able to use all permits. -->
+        <test.threads>10</test.threads>
+        <test.heap>768m</test.heap>
     </properties>
 
     <dependencies>

@@ -19,6 +19,10 @@
 
     <dependencies>
         <dependency>
+            <groupId>dev.warren</groupId>
+            <artifactId>warren-common</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>
@@ -33,10 +37,6 @@
         <dependency>
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>commons-io</groupId>
-            <artifactId>commons-io</artifactId>
         </dependency>
 
         <!-- Only its archives of PostgreSQL and the code that finds the right one; it starts and stops nothing here. -->

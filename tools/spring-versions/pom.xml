@@ -35,10 +35,8 @@
         <boot.liquibase>spring-boot-starter-liquibase</boot.liquibase>
         <boot.liquibase.version>${boot.version}</boot.liquibase.version>
 
-        <!-- The differential test runs on one version for each major version of Jackson, whose modules clear this. -->
-        <tests.left-out>**/DifferentialTest*</tests.left-out>
         <!-- The oldest and the newest version override these to run all tests. -->
-        <tests.included>**/OrdersTest.java,**/LinkageTest.java,**/DifferentialTest.java</tests.included>
+        <tests.included>**/OrdersTest.java,**/LinkageTest.java</tests.included>
         <skipITs>true</skipITs>
         <!-- The example's readiness group needs the probes, which Spring Boot 4 enables by default. -->
         <tests.jvm>-Xmx384m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=256m ${test.pages} -Dmanagement.endpoint.health.probes.enabled=true</tests.jvm>
@@ -156,9 +154,6 @@
                         <includes>
                             <include>${tests.included}</include>
                         </includes>
-                        <excludes>
-                            <exclude>${tests.left-out}</exclude>
-                        </excludes>
                     </configuration>
                 </plugin>
             </plugins>

@@ -4,9 +4,8 @@ kind: RabbitmqCluster
 metadata:
   name: rabbitmq
 spec:
-  # The tested release series. RabbitMQ cannot be downgraded, so name the image of your cluster here if it is newer.
-  # Before and after each move to the next series, run:
-  # kubectl -n warren exec rabbitmq-server-0 -- rabbitmqctl enable_feature_flag all
+  # RabbitMQ cannot be downgraded, so this default never moves existing data. A new installation sets a newer image in
+  # its overlay, as in docs/operations/deployment.md. To move an existing cluster, see docs/operations/upgrades.md.
   image: rabbitmq:4.2-management
   replicas: 1
   rabbitmq:

@@ -17,6 +17,5 @@
         <boot.liquibase.group>org.liquibase</boot.liquibase.group>
         <boot.liquibase>liquibase-core</boot.liquibase>
         <boot.liquibase.version>4.31.1</boot.liquibase.version>
-        <tests.left-out>none</tests.left-out>
     </properties>
 </project>

@@ -13,7 +13,6 @@
         <boot.version>4.2.0</boot.version>
         <!-- From this version on, spring-boot-starter-amqp is for AMQP 1.0. -->
         <boot.rabbit>spring-boot-starter-rabbitmq</boot.rabbit>
-        <tests.left-out>none</tests.left-out>
         <tests.included>**/*Test.java</tests.included>
         <skipITs>false</skipITs>
     </properties>

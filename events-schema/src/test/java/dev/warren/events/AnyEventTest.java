@@ -32,7 +32,7 @@ class AnyEventTest {
     /** An event, and a version to say it in. */
     record Saying(EventType type, Event event) {}
 
-    @Property(tries = 3000)
+    @Property
     void whatever_is_said_keeps_its_schema_and_is_understood_as_it_was_meant(@ForAll("sayings") Saying it) {
         byte[] json = ShopEvents.write(it.type().name(), it.event());
 

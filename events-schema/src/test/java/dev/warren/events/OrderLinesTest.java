@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.events.OrderLine.Kind;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

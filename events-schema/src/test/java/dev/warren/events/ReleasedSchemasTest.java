@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The gate that every change of a schema passes. */
 class ReleasedSchemasTest {
 
-    /** Change 9 allowed a zero total. CHANGELOG.md has its upgrade step, which is to upgrade the consumers first. */
+    /** Change 9 allowed a zero total. Its step in docs/operations/upgrades.md is to upgrade the consumers first. */
     private static final int ZERO_TOTALS = 9;
 
     private static final Set<String> WITH_ZERO_TOTALS = Set.of("order.cancelled.v1.json", "order.confirmed.v1.json");

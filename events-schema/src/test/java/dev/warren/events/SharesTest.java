@@ -3,7 +3,7 @@ package dev.warren.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -148,12 +148,17 @@ class BrokerCheckIT {
     }
 
     @Test
-    void a_topic_permission_that_excludes_the_next_version_stops_the_start() {
+    void a_topic_permission_that_excludes_the_next_version_stops_the_start() throws Exception {
+        // Newer brokers accept a topic permission only for an exchange that exists.
+        admin.put("exchanges/%s/workshop.events".formatted(vhost), Map.of("type", "topic", "durable", true));
         admin.put(
                 "topic-permissions/%s/%s".formatted(vhost, user),
                 Map.of("exchange", "workshop.events", "write", ALL, "read", "v1"));
 
-        assertThatThrownBy(() -> workshop.start(service())).hasMessageContaining("workshop.job.v2");
+        try (Warren warren = service().start()) {
+            await().untilAsserted(() -> assertThatThrownBy(() -> warren.awaitBroker(Duration.ofSeconds(1)))
+                    .hasMessageContaining("workshop.job.v2"));
+        }
     }
 
     @Test

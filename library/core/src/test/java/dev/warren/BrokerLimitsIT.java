@@ -8,16 +8,17 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Step;
+import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Participant;
-import dev.warren.local.NeedsLocalNode;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestVhost;
+import dev.warren.local.internal.servers.RabbitInstallation;
+import dev.warren.local.internal.servers.RabbitNode;
+import dev.warren.local.internal.servers.TestNodes;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetter.Status;
@@ -58,7 +59,7 @@ class BrokerLimitsIT {
 
     @BeforeAll
     static void start_a_broker() {
-        node = TestBroker.dedicatedNode();
+        node = TestNodes.dedicated();
         limitMessagesTo(LIMIT);
     }
 

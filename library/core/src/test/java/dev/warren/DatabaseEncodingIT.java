@@ -13,8 +13,8 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Orders.Order;
 import dev.warren.Workshop.Job;
-import dev.warren.local.LocalPostgres;
-import dev.warren.local.TestDatabase;
+import dev.warren.local.internal.servers.LocalPostgres;
+import dev.warren.local.internal.servers.TestFolders;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
@@ -47,7 +47,7 @@ class DatabaseEncodingIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws SQLException {
-        server = LocalPostgres.in(folder.resolve("server"), TestDatabase.programs())
+        server = LocalPostgres.in(folder.resolve("server"), TestFolders.postgresPrograms())
                 .start(Ports.anyFree());
         administer("create role workshop login password 'secret'");
     }

@@ -9,16 +9,16 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
+import dev.warren.fixtures.LocalPgBouncer;
+import dev.warren.fixtures.TestTool;
 import dev.warren.internal.connections.ConnectionWatchdog;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.support.Waits;
-import dev.warren.local.DatabaseRole;
-import dev.warren.local.LocalPgBouncer;
-import dev.warren.local.LocalPostgres;
-import dev.warren.local.TestDatabase;
-import dev.warren.local.TestTool;
+import dev.warren.local.internal.servers.LocalPostgres;
+import dev.warren.local.internal.servers.TestFolders;
+import dev.warren.local.internal.system.DatabaseRole;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -81,7 +81,7 @@ class DatabaseRolesIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        server = LocalPostgres.in(folder.resolve("server"), TestDatabase.programs())
+        server = LocalPostgres.in(folder.resolve("server"), TestFolders.postgresPrograms())
                 .start(Ports.anyFree());
         LOGGED.list = new CopyOnWriteArrayList<>();
         LOGGED.start();

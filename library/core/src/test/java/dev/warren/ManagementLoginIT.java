@@ -46,7 +46,7 @@ class ManagementLoginIT {
         String user = connectAs("", "");
         admin.put("user-limits/%s/max-channels".formatted(RabbitAdmin.encoded(user)), Map.of("value", 2));
 
-        assertThat(service(withLogin(user("", "management"), PASSWORD)).check())
+        assertThat(service(withLogin(user("", "monitoring"), PASSWORD)).check())
                 .filteredOn(it -> it.startsWith("BROKER_LIMIT") || it.contains("policies") || it.contains("limits"))
                 .singleElement()
                 .asString()
@@ -57,7 +57,8 @@ class ManagementLoginIT {
     void a_wrong_password_is_reported_and_not_shown() throws Exception {
         assertThat(service(withLogin(user("", "management"), "hidden")).check())
                 .isNotEmpty()
-                .allMatch(it -> it.contains("401") && !it.contains("hidden"));
+                .allMatch(it -> it.contains("401") && !it.contains("hidden"))
+                .anyMatch(it -> it.contains("limits of the broker user") && it.contains("tag monitoring"));
     }
 
     @Test
@@ -74,7 +75,7 @@ class ManagementLoginIT {
         broker.setPassword("unused");
 
         assertThat(service(admin.uri()).check()).anyMatch(it -> it.contains("accepts no certificate"));
-        URI withLogin = withLogin(user("", "management"), PASSWORD);
+        URI withLogin = withLogin(user("", "monitoring"), PASSWORD);
         assertThat(service(withLogin).check()).noneMatch(it -> it.contains("policies") || it.contains("limits"));
         broker.setUsername(ConnectionFactory.DEFAULT_USER);
         assertThat(service(withLogin).check())

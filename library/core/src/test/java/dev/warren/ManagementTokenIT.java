@@ -9,10 +9,10 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.impl.CredentialsProvider;
 import com.rabbitmq.client.impl.DefaultCredentialsRefreshService;
 import dev.warren.Workshop.Job;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.RabbitNode;
+import dev.warren.local.internal.servers.RabbitInstallation;
+import dev.warren.local.internal.servers.RabbitNode;
 import dev.warren.local.internal.system.Secrets;
+import dev.warren.local.management.ManagementApi;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -38,7 +38,7 @@ class ManagementTokenIT {
 
     private static RabbitNode node;
     private static URI management;
-    private static RabbitAdmin admin;
+    private static ManagementApi admin;
 
     private final Workshop workshop = new Workshop();
     private final ConnectionFactory broker = admin.connections("127.0.0.1", node.amqpPort(), workshop.vhost.name());
@@ -70,7 +70,7 @@ class ManagementTokenIT {
                 ok = application:start(rabbitmq_management).
                 """.formatted(base64(KEY)));
         management = URI.create(node.admin().uri() + "/team/rabbit/");
-        admin = new RabbitAdmin(management, "", token(HOUR, "administrator"));
+        admin = new ManagementApi(management, "", token(HOUR, "administrator"));
     }
 
     @AfterAll

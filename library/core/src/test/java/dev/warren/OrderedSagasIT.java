@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Orders.Order;
 import dev.warren.Workshop.Step;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.saga.SagaDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
-import dev.warren.local.LocalPgBouncer;
+import dev.warren.fixtures.LocalPgBouncer;
+import dev.warren.fixtures.TestTool;
 import dev.warren.local.TestDatabase;
-import dev.warren.local.TestTool;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
 import java.net.URI;

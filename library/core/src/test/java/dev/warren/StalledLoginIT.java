@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.fixtures.SocketListener;
 import dev.warren.internal.connections.ConnectionWatchdog;
 import dev.warren.internal.jdbc.FailurePolicy;
 import dev.warren.local.Await;
-import dev.warren.local.Door;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +91,7 @@ class StalledLoginIT {
     }
 
     /** The driver has a timeout only for the server's answer to a request for TLS. */
-    private String url(Door proxy) {
+    private String url(SocketListener proxy) {
         return "jdbc:postgresql://127.0.0.1:%s%s?sslmode=disable&user=%s&password=%s"
                 .formatted(proxy.port(), server().getPath(), shop.database.getUsername(), shop.database.getPassword());
     }
@@ -100,8 +100,8 @@ class StalledLoginIT {
         return URI.create(shop.database.getJdbcUrl().substring("jdbc:".length()));
     }
 
-    private Door proxy() {
-        return new Door(ServerSocketFactory.getDefault(), client -> {
+    private SocketListener proxy() {
+        return new SocketListener(ServerSocketFactory.getDefault(), client -> {
             try (client;
                     var server = new Socket(server().getHost(), server().getPort())) {
                 if (stallsNext.getAndSet(false)) {

@@ -1,6 +1,6 @@
 package dev.warren;
 
-import dev.warren.local.Door;
+import dev.warren.fixtures.SocketListener;
 import dev.warren.local.TestVhost;
 import java.io.IOException;
 import java.net.Socket;
@@ -16,7 +16,7 @@ final class StallingProxy implements AutoCloseable {
 
     private final String host;
     private final int target;
-    private final Door door;
+    private final SocketListener door;
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
     private final AtomicInteger stalledBelow = new AtomicInteger();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -28,7 +28,7 @@ final class StallingProxy implements AutoCloseable {
     StallingProxy(String host, int target, ServerSocketFactory sockets) {
         this.host = host;
         this.target = target;
-        this.door = new Door(sockets, this::forward);
+        this.door = new SocketListener(sockets, this::forward);
     }
 
     int port() {

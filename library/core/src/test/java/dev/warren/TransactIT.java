@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.fixtures.RecordingDriver;
 import dev.warren.internal.publish.Publisher;
 import dev.warren.local.Await;
-import dev.warren.local.RecordingDriver;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;

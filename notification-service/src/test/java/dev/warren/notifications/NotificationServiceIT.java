@@ -22,7 +22,7 @@ import dev.warren.events.PaymentStep;
 import dev.warren.events.Template;
 import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
-import dev.warren.local.ReceivedMail;
+import dev.warren.fixtures.ReceivedMail;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.requests.RequestException;

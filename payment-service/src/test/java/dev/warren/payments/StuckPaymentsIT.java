@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.warren.events.OrderId;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.payments.domain.Answer;
 import dev.warren.payments.domain.Asking;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.fixtures.LocalPgBouncer;
 import dev.warren.internal.connections.Failures;
-import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;

@@ -2,11 +2,11 @@ package dev.warren.conformance;
 
 import dev.warren.conformance.Combination.Broker;
 import dev.warren.conformance.Combination.Version;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
+import dev.warren.local.internal.servers.RabbitInstallation;
+import dev.warren.local.internal.servers.RabbitNode;
 import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.management.ManagementApi;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class Brokers implements AutoCloseable {
             return Optional.of(TestBroker.get());
         }
         URI amqp = URI.create(System.getenv(OLDEST + "AMQP_URI"));
-        var admin = RabbitAdmin.of(URI.create(System.getenv(OLDEST + "AMQP_ADMIN_URI")));
+        var admin = ManagementApi.of(URI.create(System.getenv(OLDEST + "AMQP_ADMIN_URI")));
         return Optional.of(new TestBroker(amqp.getHost(), amqp.getPort(), admin, false));
     }
 

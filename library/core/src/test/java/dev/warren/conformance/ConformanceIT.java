@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.warren.conformance.Verdict.Kind;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.local.TestBroker;
-import dev.warren.local.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

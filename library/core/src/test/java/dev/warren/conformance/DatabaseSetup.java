@@ -2,7 +2,7 @@ package dev.warren.conformance;
 
 import dev.warren.Tables;
 import dev.warren.conformance.Combination.Database;
-import dev.warren.local.LocalPgBouncer;
+import dev.warren.fixtures.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
 import java.lang.reflect.Method;

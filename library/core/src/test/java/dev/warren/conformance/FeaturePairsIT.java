@@ -7,7 +7,7 @@ import dev.warren.conformance.Decision.RefusedAction;
 import dev.warren.conformance.Decision.RefusedAtStartup;
 import dev.warren.conformance.Decision.Works;
 import dev.warren.conformance.Decision.WorksWithout;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.warren.conformance;
 
-import dev.warren.local.Door;
+import dev.warren.fixtures.SocketListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -19,11 +19,11 @@ final class Network implements AutoCloseable {
 
     private final Set<Route> open = ConcurrentHashMap.newKeySet();
     private final Set<Route> silent = ConcurrentHashMap.newKeySet();
-    private final Door door;
+    private final SocketListener door;
     private volatile boolean reachable = true;
 
     Network(String host, int port) {
-        door = new Door(ServerSocketFactory.getDefault(), client -> connect(client, host, port));
+        door = new SocketListener(ServerSocketFactory.getDefault(), client -> connect(client, host, port));
     }
 
     int port() {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.fixtures.HandshakeServer;
 import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.local.SilentPeer;
 import dev.warren.local.TestBroker;
 import dev.warren.local.internal.system.Certificates;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class UntrustedPeerIT {
     }
 
     private static String refusal(Certificates shown, Certificates trusted) {
-        try (var peer = new SilentPeer(shown)) {
+        try (var peer = new HandshakeServer(shown)) {
             return refusal(peer.port(), trusted);
         }
     }

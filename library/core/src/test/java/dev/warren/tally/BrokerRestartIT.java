@@ -3,15 +3,15 @@ package dev.warren.tally;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.internal.journal.JournalEntry;
 import dev.warren.internal.journal.JournalListener;
 import dev.warren.internal.journal.JournalReader;
 import dev.warren.internal.journal.StartPosition;
 import dev.warren.local.Await;
-import dev.warren.local.NeedsLocalNode;
-import dev.warren.local.RabbitInstallation;
-import dev.warren.local.RabbitNode;
-import dev.warren.local.TestBroker;
+import dev.warren.local.internal.servers.RabbitInstallation;
+import dev.warren.local.internal.servers.RabbitNode;
+import dev.warren.local.internal.servers.TestNodes;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -42,7 +42,7 @@ class BrokerRestartIT {
 
     @BeforeAll
     static void aNode() {
-        node = TestBroker.dedicatedNode();
+        node = TestNodes.dedicated();
     }
 
     @AfterAll

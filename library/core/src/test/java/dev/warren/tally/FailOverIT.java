@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.fixtures.LocalPgBouncer;
+import dev.warren.fixtures.LocalStandby;
+import dev.warren.fixtures.TestTool;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.jdbc.Availability;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.Migrations;
-import dev.warren.local.DatabaseRole;
-import dev.warren.local.LocalPgBouncer;
-import dev.warren.local.LocalPostgres;
-import dev.warren.local.LocalStandby;
-import dev.warren.local.TestDatabase;
-import dev.warren.local.TestTool;
+import dev.warren.local.internal.servers.LocalPostgres;
+import dev.warren.local.internal.servers.TestFolders;
+import dev.warren.local.internal.system.DatabaseRole;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.messaging.database.Transactions;
 import dev.warren.tally.TallyService.Setup;
@@ -47,7 +47,7 @@ class FailOverIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws SQLException {
-        primary = LocalPostgres.in(folder.resolve("primary"), TestDatabase.programs())
+        primary = LocalPostgres.in(folder.resolve("primary"), TestFolders.postgresPrograms())
                 .start(Ports.anyFree());
         primary.createDatabase("tally", OWNER, new DatabaseRole("application", "secret"));
         new Migrations(connectionsTo(primary), MigrationsConfiguration.BY_APPLICATION).run();

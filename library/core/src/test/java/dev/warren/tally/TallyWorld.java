@@ -9,11 +9,11 @@ import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.support.Participant;
-import dev.warren.local.RabbitAdmin;
-import dev.warren.local.RabbitNode;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
+import dev.warren.local.internal.servers.RabbitNode;
+import dev.warren.local.management.ManagementApi;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.tally.TallyEvent.Asked;
 import dev.warren.tally.TallyService.Setup;
@@ -45,7 +45,7 @@ public final class TallyWorld implements AutoCloseable {
     private final Runnable cleanup;
     private final Set<String> notInJournal;
     public final Infrastructure surroundings;
-    public final RabbitAdmin admin;
+    public final ManagementApi admin;
     final Ledger books;
     final Wire wire;
     final Witness witness = new Witness(this);
@@ -70,7 +70,7 @@ public final class TallyWorld implements AutoCloseable {
     }
 
     private TallyWorld(
-            RabbitAdmin admin,
+            ManagementApi admin,
             String host,
             int port,
             String vhost,
@@ -109,8 +109,8 @@ public final class TallyWorld implements AutoCloseable {
     }
 
     void unbind(String exchange, String queue, String key) {
-        admin.delete(
-                "bindings/%s/e/%s/q/%s/%s".formatted(RabbitAdmin.encoded(surroundings.vhost()), exchange, queue, key));
+        admin.delete("bindings/%s/e/%s/q/%s/%s"
+                .formatted(ManagementApi.encoded(surroundings.vhost()), exchange, queue, key));
     }
 
     TallyService service() {

@@ -9,8 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
+import dev.warren.fixtures.RecordingDriver;
 import dev.warren.local.Await;
-import dev.warren.local.RecordingDriver;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;

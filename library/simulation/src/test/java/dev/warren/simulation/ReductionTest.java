@@ -9,7 +9,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaInput;

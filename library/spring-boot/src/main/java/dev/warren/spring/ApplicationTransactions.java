@@ -29,9 +29,7 @@ final class ApplicationTransactions {
     private final TransactionTemplate required;
     private final TransactionTemplate requiresNew;
     private final CompletedTransactions completed;
-
-    @SuppressWarnings("ThreadLocalUsage") // one instance for each application, and each value is removed
-    private final ThreadLocal<TransactionStatus> handling = new ThreadLocal<>();
+    private final ScopedValue<TransactionStatus> handling = ScopedValue.newInstance();
 
     ApplicationTransactions(BeanFactory beans, DataSource database, PlatformTransactionManager manager) {
         this.database = database;
@@ -92,12 +90,7 @@ final class ApplicationTransactions {
     /** Runs the handling of events in a new transaction, and throws unless that commits. */
     void handle(TransactionOperations transaction, Sql.Work<?> events) {
         transaction.executeWithoutResult(status -> {
-            handling.set(status);
-            try {
-                inCurrent("handle events", events);
-            } finally {
-                handling.remove();
-            }
+            ScopedValue.where(handling, status).run(() -> inCurrent("handle events", events));
             if (status.isRollbackOnly()) {
                 throw CalledMethods.rollbackOnly();
             }

@@ -1,10 +1,9 @@
 package dev.warren.local;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.system.Polling;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongUnaryOperator;
 
 /** Waits for a condition, never for time alone. */
 public final class Await {
@@ -13,9 +12,6 @@ public final class Await {
      * longer than a slow machine needs.
      */
     public static final Duration LIMIT = Duration.ofMinutes(2);
-
-    private static final long SHORTEST_PAUSE = Duration.ofMillis(20).toNanos();
-    private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
 
     private Await() {}
 
@@ -27,26 +23,11 @@ public final class Await {
      * @throws LocalException {@code INTERRUPTED} when the waiting thread is interrupted; its interrupt flag stays set
      */
     public static boolean until(Duration timeout, BooleanSupplier condition) {
-        return until(timeout, waited -> Math.clamp(waited / 10, SHORTEST_PAUSE, LONGEST_PAUSE), condition);
+        return Polling.until(timeout, condition);
     }
 
     /** The same for a condition that costs something to look at: looks once in each interval. */
     public static boolean until(Duration timeout, Duration interval, BooleanSupplier condition) {
-        return until(timeout, waited -> interval.toNanos(), condition);
-    }
-
-    private static boolean until(Duration timeout, LongUnaryOperator pauseAfter, BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            long waited = System.nanoTime() - start;
-            if (waited >= timeout.toNanos()) {
-                return false;
-            }
-            if (Thread.currentThread().isInterrupted()) {
-                throw new LocalException("INTERRUPTED", "stopped waiting because the thread was interrupted");
-            }
-            LockSupport.parkNanos(Math.min(pauseAfter.applyAsLong(waited), timeout.toNanos() - waited));
-        }
-        return true;
+        return Polling.until(timeout, interval, condition);
     }
 }

@@ -1,35 +1,15 @@
 package dev.warren.local;
 
-import dev.warren.local.errors.LocalException;
-import java.util.Objects;
+import dev.warren.local.management.ManagementException;
 
-/** The management API refused a request or could not be reached. A request that was refused changed nothing. */
-public final class RabbitAdminException extends LocalException {
-    private final int status;
-    private final String body;
+/** A test's broker refused a request of {@link RabbitAdmin}, or could not be reached. */
+public final class RabbitAdminException extends ManagementException {
 
     RabbitAdminException(String request, int status, String body) {
-        super("BROKER_ADMIN_REFUSED", request + " returned HTTP status " + status + ": " + body);
-        this.status = status;
-        this.body = body;
+        super(request, status, body);
     }
 
     RabbitAdminException(String request, Throwable cause) {
-        super(
-                "BROKER_ADMIN_UNREACHABLE",
-                request + " got no response: " + Objects.requireNonNullElse(cause.getMessage(), "no connection"),
-                cause);
-        this.status = 0;
-        this.body = "";
-    }
-
-    /** The HTTP status, or 0 when there was no answer. */
-    public int status() {
-        return status;
-    }
-
-    /** What the broker said, or an empty text when there was no answer. */
-    public String body() {
-        return body;
+        super(request, cause);
     }
 }

@@ -1,17 +1,18 @@
 package dev.warren.local;
 
 import dev.warren.local.errors.LocalException;
+import dev.warren.local.internal.servers.AtExit;
+import dev.warren.local.internal.servers.BrokerWatchdog;
+import dev.warren.local.internal.servers.RabbitInstallation;
+import dev.warren.local.internal.servers.RabbitNode;
+import dev.warren.local.internal.servers.TestNodes;
 import dev.warren.local.internal.system.Docker;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
-import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.local.management.ManagementApi;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,14 +38,14 @@ import org.testcontainers.utility.DockerImageName;
  */
 public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsWithUs) {
     private static final Logger LOG = LoggerFactory.getLogger(TestBroker.class);
-    static final String IMAGE = "rabbitmq:4.2-management";
-
-    /** Set to {@code true} by a parent process that restarts the broker of {@code WARREN_TEST_AMQP_URI} if it breaks. */
-    static final String WATCHED = "WARREN_TEST_AMQP_WATCHED";
 
     private static @Nullable TestBroker ofThisJvm;
-    private static boolean watched = Boolean.parseBoolean(System.getenv(WATCHED));
     private static Duration restartTimeout = Await.LIMIT;
+
+    /** Describes a broker that the caller has started. */
+    public TestBroker(String host, int port, ManagementApi admin, boolean endsWithUs) {
+        this(host, port, new RabbitAdmin(admin), endsWithUs);
+    }
 
     /**
      * Returns the shared broker. The first call may start one, which blocks for about ten seconds. A local node
@@ -62,7 +63,7 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
 
     /** After one wait has timed out, later calls fail at once until the broker works again. */
     private static synchronized void awaitRestart(TestBroker broker) {
-        if (!watched) {
+        if (!TestNodes.isWatched()) {
             return;
         }
         Supplier<Optional<String>> fault = () -> BrokerWatchdog.fault(broker.admin(), broker.port());
@@ -74,10 +75,6 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
                     "the test broker on port %s is unusable, and a restart has not helped: %s"
                             .formatted(broker.port(), fault.get().orElse("it recovered too late")));
         }
-    }
-
-    static synchronized boolean isWatched() {
-        return watched;
     }
 
     /**
@@ -92,35 +89,6 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
             AtExit.run(vhost::close);
         }
         return vhost;
-    }
-
-    /**
-     * Starts a separate RabbitMQ node for a test that stops and restarts the broker. Blocks until the node is ready.
-     * The node is killed and its data is deleted when the JVM exits.
-     *
-     * @throws LocalException {@code BROKER_NOT_INSTALLED} if RabbitMQ is not installed on this machine
-     */
-    public static RabbitNode dedicatedNode() {
-        return dedicatedNode(
-                RabbitInstallation.find()
-                        .orElseThrow(() -> RabbitInstallation.notInstalled(
-                                "This test stops and starts the broker, so it needs a local RabbitMQ installation.")),
-                "");
-    }
-
-    static RabbitNode dedicatedNode(RabbitInstallation installation, String settings) {
-        TestFolders.sweep();
-        Path folder = TestFolders.create("broker");
-        RabbitNode node = RabbitNode.in(folder, "warren");
-        AtExit.run(() -> {
-            node.kill();
-            Folders.delete(folder);
-        });
-        if (!settings.isEmpty()) {
-            PrivateFile.createFolders(folder.resolve("conf.d"));
-            PrivateFile.write(folder.resolve("conf.d/tests.conf"), settings);
-        }
-        return node.start(installation);
     }
 
     private static TestBroker pick() {
@@ -167,50 +135,35 @@ public record TestBroker(String host, int port, RabbitAdmin admin, boolean endsW
         if (!Docker.maybeThere()) {
             return Optional.empty();
         }
-        RabbitMQContainer container = new RabbitMQContainer(DockerImageName.parse(IMAGE));
+        RabbitMQContainer container = new RabbitMQContainer(DockerImageName.parse(TestNodes.IMAGE));
         try {
             if (!DockerClientFactory.instance().isDockerAvailable()) {
                 return Optional.empty();
             }
             container.start();
         } catch (RuntimeException e) {
-            LOG.warn("Docker is running but could not start {}", IMAGE, e);
+            LOG.warn("Docker is running but could not start {}", TestNodes.IMAGE, e);
             return Optional.empty();
         }
         RabbitAdmin admin = new RabbitAdmin(
                 URI.create(container.getHttpUrl()), container.getAdminUsername(), container.getAdminPassword());
         if (!admin.admitsUs()) {
-            LOG.warn("A container of {} started but is unreachable from this JVM", IMAGE);
+            LOG.warn("A container of {} started but is unreachable from this JVM", TestNodes.IMAGE);
             container.stop();
             return Optional.empty();
         }
         return picked(
-                "a container of " + IMAGE, new TestBroker(container.getHost(), container.getAmqpPort(), admin, true));
+                "a container of " + TestNodes.IMAGE,
+                new TestBroker(container.getHost(), container.getAmqpPort(), admin, true));
     }
 
     private static Optional<TestBroker> installed() {
-        return RabbitInstallation.find()
-                .flatMap(installation ->
-                        picked("a local node started from " + installation.scripts(), start(installation, "")));
-    }
-
-    /** Starts a node with further lines of {@code rabbitmq.conf}, which is restarted if it breaks, and ends with this JVM. */
-    static TestBroker start(RabbitInstallation installation, String settings) {
-        return start(installation, settings, new CompletableFuture<>());
-    }
-
-    /** @param unneeded ends the node earlier */
-    static synchronized TestBroker start(
-            RabbitInstallation installation, String settings, CompletionStage<?> unneeded) {
-        RabbitNode node = dedicatedNode(installation, settings);
-        var watchdog = new BrokerWatchdog(node, installation, System.err::println).start(BrokerWatchdog.INTERVAL);
-        AtExit.run(watchdog::close);
-        unneeded.thenRun(() -> {
-            watchdog.close();
-            node.kill();
+        return RabbitInstallation.find().flatMap(installation -> {
+            RabbitNode node = TestNodes.watched(installation, "");
+            return picked(
+                    "a local node started from " + installation.scripts(),
+                    new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true));
         });
-        watched = true;
-        return new TestBroker("127.0.0.1", node.amqpPort(), node.admin(), true);
     }
 
     private static Optional<TestBroker> picked(String what, TestBroker broker) {

@@ -59,7 +59,8 @@ public record NotificationSettings(
      * @param password the SMTP password, or the access token for {@code xoauth2}
      * @param passwordFile a file that contains the password or token, as an alternative to {@code password}; it is read
      *     for every new connection, so it can change without a restart
-     * @param login the authentication method: {@code password}, which uses PLAIN or LOGIN, or {@code xoauth2}
+     * @param login the authentication method: {@code password}, which uses PLAIN or LOGIN, or {@code xoauth2}. Warren
+     *     neither fetches nor renews an access token, so another program must keep the password file current
      */
     @ConfigurationProperties("smtp")
     public record SmtpSettings(

@@ -2,6 +2,7 @@ package dev.warren.notifications.mail;
 
 import dev.warren.edge.support.Causes;
 import dev.warren.notifications.domain.NotificationSettings.SmtpSettings;
+import dev.warren.notifications.domain.NotificationSettings.SmtpSettings.Login;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Transport;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ final class SmtpLogin {
 
     /** The library's own words, where the server offers neither PLAIN nor LOGIN, or no XOAUTH2. */
     private static final String NOTHING_IN_COMMON = "No authentication mechanisms";
+
+    /** The enhanced status codes with which Microsoft 365 also rejects a correct password. */
+    private static final Set<String> OF_MICROSOFT_365 = Set.of("7.139", "7.30");
 
     private record Refused(String password, Instant at, MailServerException why) {
         /** A clock that was set back ends the pause, which would otherwise last as much longer. */
@@ -78,8 +83,7 @@ final class SmtpLogin {
                 throw e;
             }
             var why = new MailServerException(
-                    ("SMTP_LOGIN_REFUSED: %s rejected the credentials (%s); check"
-                                    + " notifications.smtp.username and the password. Authentication is retried when"
+                    ("SMTP_LOGIN_REFUSED: %s rejected the credentials (%s); %s. Authentication is retried when"
                                     + " the password changes, or after %s minutes")
                             .formatted(
                                     settings,
@@ -87,12 +91,23 @@ final class SmtpLogin {
                                             ? answer
                                             : "it offers no authentication mechanism that matches"
                                                     + " notifications.smtp.login",
+                                    remedy(answer),
                                     PAUSE.toMinutes()),
                     null);
             refused = new Refused(password, clock.instant(), why);
             taken = null;
             throw why;
         }
+    }
+
+    private String remedy(SmtpAnswer answer) {
+        if (settings.login() == Login.XOAUTH2) {
+            return "check notifications.smtp.username and the access token, which Warren does not renew";
+        }
+        String check = "check notifications.smtp.username and the password";
+        return OF_MICROSOFT_365.contains(answer.status())
+                ? check + ". Microsoft 365 refuses all passwords by default, so use its SMTP relay (docs/shop/mail.md)"
+                : check;
     }
 
     /** Returns null if no login is configured. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.local.AccessMatrix;
-import dev.warren.local.AccessMatrix.Owners;
-import dev.warren.local.DocumentedAccess;
+import dev.warren.fixtures.AccessMatrix;
+import dev.warren.fixtures.AccessMatrix.Owners;
+import dev.warren.fixtures.DocumentedAccess;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.notifications.Infrastructure;
 import dev.warren.notifications.domain.Notice;

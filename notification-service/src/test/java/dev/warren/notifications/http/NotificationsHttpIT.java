@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.CancellationReason;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.local.RefusalTable;
+import dev.warren.fixtures.RefusalTable;
 import dev.warren.local.TestClient;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.notifications.Infrastructure;

@@ -7,7 +7,7 @@ import static dev.warren.notifications.Fixtures.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.MailSink;
+import dev.warren.fixtures.MailSink;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.NotificationInput;

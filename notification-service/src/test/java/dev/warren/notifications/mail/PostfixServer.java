@@ -2,9 +2,9 @@ package dev.warren.notifications.mail;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.warren.fixtures.TestTool;
 import dev.warren.local.Await;
-import dev.warren.local.RunningProcess;
-import dev.warren.local.TestTool;
+import dev.warren.local.internal.servers.RunningProcess;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Folders;

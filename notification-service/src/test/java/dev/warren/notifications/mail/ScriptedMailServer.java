@@ -1,6 +1,6 @@
 package dev.warren.notifications.mail;
 
-import dev.warren.local.Door;
+import dev.warren.fixtures.SocketListener;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -40,7 +40,7 @@ final class ScriptedMailServer implements AutoCloseable {
     private final List<String> commands = new CopyOnWriteArrayList<>();
     private final List<String> mails = new CopyOnWriteArrayList<>();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
-    private final Door door = new Door(ServerSocketFactory.getDefault(), this::serve);
+    private final SocketListener door = new SocketListener(ServerSocketFactory.getDefault(), this::serve);
 
     int port() {
         return door.port();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With whom a password is shared, and when. */
@@ -75,6 +76,23 @@ class SmtpLoginIT {
         assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.unknown());
         assertThat(mailer.unavailableReason())
                 .hasValueSatisfying(it -> assertThat(it).startsWith("SMTP_LOGIN_REFUSED"));
+        mailer.stop();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PASSWORD, 535 5.7.8 wrong, and the password. Authentication is retried",
+        "PASSWORD, 535 5.7.139 basic authentication is disabled, use its SMTP relay",
+        "PASSWORD, 550 5.7.30 Basic authentication is not supported, use its SMTP relay",
+        "XOAUTH2, 535 5.7.139 expired, which Warren does not renew"
+    })
+    void a_refused_login_names_its_remedy(Login login, String reply, String remedy) throws Exception {
+        server.answers("EHLO", "250-hello\r\n250 AUTH PLAIN XOAUTH2").answers("AUTH", reply);
+        var mailer = TestMailer.sendingTo(settings("127.0.0.1", Tls.NONE, login));
+        assertThat(mailer.perform(MAIL)).isEqualTo(MAIL.unknown());
+        assertThat(mailer.unavailableReason().orElseThrow())
+                .startsWith("SMTP_LOGIN_REFUSED")
+                .contains(remedy);
         mailer.stop();
     }
 

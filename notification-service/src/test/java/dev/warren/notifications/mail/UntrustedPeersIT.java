@@ -4,8 +4,8 @@ import static dev.warren.notifications.Fixtures.MAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.MailSink;
-import dev.warren.local.SilentPeer;
+import dev.warren.fixtures.HandshakeServer;
+import dev.warren.fixtures.MailSink;
 import dev.warren.local.TestClient;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Ports;
@@ -52,8 +52,8 @@ class UntrustedPeersIT {
     @Test
     void the_health_names_each_peer_that_is_not_trusted_and_says_why() {
         var others = new Certificates(folder.resolve("others")).make("dns:localhost", Duration.ZERO);
-        try (var broker = new SilentPeer(trusted);
-                var database = new SilentPeer(others);
+        try (var broker = new HandshakeServer(trusted);
+                var database = new HandshakeServer(others);
                 var service = ApplicationContext.run(
                         EmbeddedServer.class,
                         Map.of(

@@ -9,7 +9,7 @@ import static dev.warren.notifications.Fixtures.sending;
 import static dev.warren.notifications.Fixtures.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.notifications.Fixtures;
 import dev.warren.notifications.domain.Notification;

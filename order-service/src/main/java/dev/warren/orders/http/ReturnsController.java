@@ -7,7 +7,6 @@ import static dev.warren.orders.placing.OrderRequest.PRESENT;
 import dev.warren.edge.caching.UnlessChanged;
 import dev.warren.edge.idempotency.IdempotencyKeys;
 import dev.warren.edge.idempotency.Idempotent;
-import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Caller;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderLines;
@@ -17,11 +16,11 @@ import dev.warren.orders.saga.OrderInput.ReturnItems;
 import dev.warren.orders.saga.OrderInput.ReturnTerms;
 import dev.warren.orders.saga.Rejection;
 import dev.warren.orders.saga.Returns;
+import dev.warren.orders.shipping.HoldRules;
 import dev.warren.orders.shipping.ShippingHolds;
 import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
-import io.micronaut.http.HttpStatus;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Post;
@@ -158,13 +157,9 @@ class ReturnsController {
 
     private Money unassigned(Order order, NewReturn body) {
         Money unassigned = holds.unassigned(order);
-        if (body.expectedUnassigned() != null && !body.expectedUnassigned().equals(unassigned)) {
-            throw new ProblemException(
-                    HttpStatus.CONFLICT,
-                    "PAYMENT_CHANGED",
-                    "%s of order %s has gone back without naming units, not %s. Read its payment again"
-                            .formatted(unassigned, order.id(), body.expectedUnassigned()));
-        }
+        HoldRules.mismatch(order, unassigned, body.expectedUnassigned()).ifPresent(reason -> {
+            throw ChangeRequests.problem(reason);
+        });
         return unassigned;
     }
 

@@ -47,8 +47,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The saga as a table, with one row per state and input. An order passes the credit check, its approvers if there are
- * any, and the payment. Each step publishes one event, with the order's next sequence number.
+ * The saga as a table, which names each input in each state. An order passes the credit check, its approvers if there
+ * are any, and the payment. Each step publishes one event, with the order's next sequence number.
  *
  * <p>In each state, the first row is the normal flow. Then follow the other rows that change the order, the inputs that
  * are refused, and the late or repeated ones that are ignored.
@@ -89,28 +89,25 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case PlaceOrder order -> place(order.purchase(), order.author(), now);
                     case Answer answer -> impossible(answer, "there is no such order");
                     case Verdict verdict -> impossible(verdict, "there is no such order");
-                    case Change unknown -> ignore();
-                    case ResendRequest unknown -> ignore();
-                    case DeadlinePassed unknown -> ignore();
+                    case Change _, ResendRequest _, DeadlinePassed _ -> ignore();
                 };
             case AwaitingCredit it ->
                 switch (input) {
-                    case CreditReserved answer ->
+                    case CreditReserved _ ->
                         afterCreditCheck(it.purchase(), it.progress().next(now), now);
                     case CreditRefused answer -> cancelWithoutCredit(it, answer, now);
-                    case DeadlinePassed due -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
+                    case DeadlinePassed _ -> it.isOverdue(now) ? cancel(it, CREDIT_TIMEOUT, RELEASE, now) : ignore();
                     case Change command -> Changes.decide(it, command, now);
-                    case ResendRequest command ->
-                        publish(it.again(now), it.purchase().placed());
+                    case ResendRequest _ -> publish(it.again(now), it.purchase().placed());
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
-                    case CreditReleased answer -> ignore();
-                    case PaymentRefunded answer -> ignore();
-                    case PaymentChargedBack answer -> ignore();
-                    case PaymentNoted news -> ignore();
-                    case Verdict unasked -> ignore();
-                    case PlaceOrder again -> ignore();
+                    case CreditReleased _,
+                            PaymentRefunded _,
+                            PaymentChargedBack _,
+                            PaymentNoted _,
+                            Verdict _,
+                            PlaceOrder _ -> ignore();
                 };
             case AwaitingApproval it ->
                 switch (input) {
@@ -119,74 +116,68 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
                     case ApprovalRefused verdict
                     when it.pending().contains(verdict.approver()) ->
                         refuse(it, List.of(verdict.approver()), verdict.code(), verdict.sku(), now);
-                    case DeadlinePassed due ->
+                    case DeadlinePassed _ ->
                         it.isOverdue(now) ? refuse(it, it.pending(), TIMEOUT, null, now) : ignore();
                     case Change command -> Changes.decide(it, command, now);
-                    case ResendRequest command -> publish(it.again(now), Events.approvalRequested(it.purchase()));
+                    case ResendRequest _ -> publish(it.again(now), Events.approvalRequested(it.purchase()));
                     case CreditRefused answer -> impossible(answer, "the order has passed the credit check");
                     case PaymentCaptured answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDeclined answer -> impossible(answer, "no payment has been requested yet");
                     case PaymentDelayed answer -> impossible(answer, "no payment has been requested yet");
-                    case CreditReserved again -> ignore();
-                    case CreditReleased answer -> ignore();
-                    case PaymentRefunded answer -> ignore();
-                    case PaymentChargedBack answer -> ignore();
-                    case PaymentNoted news -> ignore();
-                    case Verdict unasked -> ignore();
-                    case PlaceOrder again -> ignore();
+                    case CreditReserved _,
+                            CreditReleased _,
+                            PaymentRefunded _,
+                            PaymentChargedBack _,
+                            PaymentNoted _,
+                            Verdict _,
+                            PlaceOrder _ -> ignore();
                 };
             case AwaitingPayment it ->
                 switch (input) {
                     case PaymentCaptured answer -> confirmPaid(it, answer, now);
                     case PaymentDeclined answer ->
                         cancel(it, answer.isAbandoned() ? PAYMENT_ABANDONED : PAYMENT_DECLINED, RELEASE, now);
-                    case DeadlinePassed due ->
+                    case DeadlinePassed _ ->
                         it.isOverdue(now) ? cancel(it, PAYMENT_TIMEOUT, RELEASE_AND_REFUND, now) : ignore();
                     case Change command -> Changes.decide(it, command, now);
-                    case ResendRequest command -> publish(it.again(now), Events.paymentRequested(it.purchase()));
+                    case ResendRequest _ -> publish(it.again(now), Events.paymentRequested(it.purchase()));
                     case PaymentDelayed answer -> waitLonger(it, answer, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
-                    case CreditReserved again -> ignore();
-                    case CreditReleased answer -> ignore();
-                    case PaymentRefunded answer -> ignore();
-                    case PaymentChargedBack answer -> ignore();
-                    case PaymentNoted news -> ignore();
-                    case Verdict unasked -> ignore();
-                    case PlaceOrder again -> ignore();
+                    case CreditReserved _,
+                            CreditReleased _,
+                            PaymentRefunded _,
+                            PaymentChargedBack _,
+                            PaymentNoted _,
+                            Verdict _,
+                            PlaceOrder _ -> ignore();
                 };
             case Confirmed it ->
                 switch (input) {
                     case Change command -> Changes.decide(it, command, now);
                     case CreditRefused answer -> impossible(answer, "the credit is already reserved");
                     case PaymentDeclined answer -> impossible(answer, "the payment is already captured");
-                    case ResendRequest command -> nothingToResend(it);
-                    case CreditReserved again -> ignore();
-                    case PaymentCaptured again -> ignore();
-                    case DeadlinePassed late -> ignore();
-                    case CreditReleased answer -> ignore();
-                    case PaymentRefunded answer -> ignore();
-                    case PaymentChargedBack answer -> ignore();
-                    case PaymentDelayed late -> ignore();
-                    case PaymentNoted news -> ignore();
-                    case Verdict unasked -> ignore();
-                    case PlaceOrder again -> ignore();
+                    case ResendRequest _ -> nothingToResend(it);
+                    case CreditReserved _,
+                            PaymentCaptured _,
+                            DeadlinePassed _,
+                            CreditReleased _,
+                            PaymentRefunded _,
+                            PaymentChargedBack _,
+                            PaymentDelayed _,
+                            PaymentNoted _,
+                            Verdict _,
+                            PlaceOrder _ -> ignore();
                 };
             case Cancelled it ->
                 switch (input) {
-                    case CreditReleased answer -> note(it, it.outstanding().withoutRelease(), now);
-                    case PaymentRefunded answer -> note(it, it.outstanding().withoutRefund(), now);
-                    case PaymentDeclined answer -> note(it, it.outstanding().withoutRefund(), now);
-                    case ResendRequest command -> resend(it, now);
+                    case CreditReleased _ -> note(it, it.outstanding().withoutRelease(), now);
+                    case PaymentRefunded _, PaymentDeclined _, PaymentChargedBack _ ->
+                        note(it, it.outstanding().withoutRefund(), now);
+                    case ResendRequest _ -> resend(it, now);
                     case Change command -> Changes.decide(it, command, now);
-                    case PaymentChargedBack answer -> note(it, it.outstanding().withoutRefund(), now);
-                    case CreditReserved late -> ignore(); // the release undoes it
-                    case CreditRefused late -> ignore(); // the release, of nothing, follows
-                    case PaymentCaptured late -> ignore(); // the refund undoes it
-                    case DeadlinePassed late -> ignore();
-                    case PaymentDelayed late -> ignore();
-                    case PaymentNoted news -> ignore();
-                    case Verdict unasked -> ignore();
-                    case PlaceOrder again -> ignore();
+                    case CreditReserved _, CreditRefused _ -> ignore(); // the release follows either
+                    case PaymentCaptured _ -> ignore(); // the refund undoes it
+                    case DeadlinePassed _, PaymentDelayed _, PaymentNoted _, Verdict _, PlaceOrder _ -> ignore();
                 };
         };
     }

@@ -56,4 +56,18 @@ public final class HoldRules {
                 .findFirst()
                 .orElseGet(() -> Money.zero(order.purchase().total().getCurrencyUnit()));
     }
+
+    /**
+     * Returns the rejection of a return whose sender saw other unassigned money, as {@code CODE: sentence}.
+     *
+     * @param expected null if the sender did not state it
+     */
+    public static Optional<String> mismatch(Order order, Money unassigned, @Nullable Money expected) {
+        if (expected == null || expected.equals(unassigned)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "PAYMENT_CHANGED: %s of order %s has gone back without naming units, not %s. Read its payment again"
+                        .formatted(unassigned, order.id(), expected));
+    }
 }

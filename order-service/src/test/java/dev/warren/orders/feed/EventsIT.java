@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rabbitmq.client.ShutdownSignalException;
-import dev.warren.local.EventSource.Event;
+import dev.warren.fixtures.EventSource.Event;
 import dev.warren.local.TestClient;
 import dev.warren.orders.RunningOrderService;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.warren.orders.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.EventSource;
-import dev.warren.local.EventSource.Event;
+import dev.warren.fixtures.EventSource;
+import dev.warren.fixtures.EventSource.Event;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;

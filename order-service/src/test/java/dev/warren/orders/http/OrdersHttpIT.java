@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.local.RefusalTable;
-import dev.warren.local.Revalidation;
+import dev.warren.fixtures.RefusalTable;
+import dev.warren.fixtures.Revalidation;
+import dev.warren.fixtures.Together;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.local.Together;
 import dev.warren.orders.RunningOrderService;
 import java.time.Instant;
 import java.util.List;

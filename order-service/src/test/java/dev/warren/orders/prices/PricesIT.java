@@ -3,7 +3,7 @@ package dev.warren.orders.prices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.uuid.Generators;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;

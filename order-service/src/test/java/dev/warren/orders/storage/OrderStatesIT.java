@@ -26,7 +26,7 @@ import dev.warren.events.ShopEvents;
 import dev.warren.events.TaxRate;
 import dev.warren.events.Tracking;
 import dev.warren.events.UserId;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.Fixtures;

@@ -2,7 +2,7 @@ package dev.warren.orders.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
 import java.sql.SQLException;

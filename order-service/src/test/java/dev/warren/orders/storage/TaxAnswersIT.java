@@ -10,7 +10,7 @@ import dev.warren.events.OrderTaxes.OfOrder;
 import dev.warren.events.OrderTaxes.OfReturn;
 import dev.warren.events.ReturnedUnits;
 import dev.warren.events.TaxAmount;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.requests.RequestException;
 import dev.warren.orders.Fixtures;

@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.joda.money.MoneyUtils;
@@ -254,15 +256,21 @@ record Refunds(ProviderTerms terms) {
         if (it.bill().isOfCancellation(refund) && takesAll) {
             return null;
         }
-        Claim claim =
-                it.claims().returnOf(refund).map(it.claims().returns()::get).orElse(null);
+        Optional<Integer> number = it.claims().returnOf(refund);
+        Claim claim = number.map(it.claims().returns()::get).orElse(null);
         boolean isOvertaken = claim != null && it.unassigned().isGreaterThan(claim.unassigned());
         Stream<String> refunds =
                 it.returns().refunds().stream().map(Refund::key).takeWhile(key -> !key.equals(refund.key()));
         Stream<String> chargebacks = isOvertaken
                 ? Stream.empty()
                 : it.returns().lostDisputes().stream().map(Dispute::reference);
-        return new RefundBasis(
-                Stream.concat(refunds, chargebacks).collect(toUnmodifiableSet()), claim == null ? null : claim.units());
+        Set<String> known = Stream.concat(refunds, chargebacks).collect(toUnmodifiableSet());
+        if (claim == null) {
+            return new RefundBasis(known, null, null);
+        }
+        var others = new RefundBasis.OtherAttempts(
+                ReturnKey.prefix(it.bill(), number.orElseThrow()),
+                claim.amount().minus(refund.amount()));
+        return new RefundBasis(known, claim.units(), others);
     }
 }

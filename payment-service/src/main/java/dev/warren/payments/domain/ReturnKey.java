@@ -40,6 +40,11 @@ public record ReturnKey(int number, int attempt) {
 
     /** Returns the key for the next refund of a return. */
     static String next(Payment.Captured payment, int number) {
-        return payment.bill().refundKey() + "-return-" + number + "-" + (lastAttempt(payment.returns(), number) + 1);
+        return prefix(payment.bill(), number) + (lastAttempt(payment.returns(), number) + 1);
+    }
+
+    /** Returns the beginning that the keys of all attempts for a return share. */
+    static String prefix(Bill bill, int number) {
+        return bill.refundKey() + "-return-" + number + "-";
     }
 }

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.ReturnedUnits;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.local.stripe.StripeGate.Luck;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;

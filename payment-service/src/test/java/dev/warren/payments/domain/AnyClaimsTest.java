@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.PaymentStep.Outcome;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.Fixtures;

@@ -4,7 +4,7 @@ import static dev.warren.payments.Fixtures.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.PaymentEvent;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.payments.Fixtures;

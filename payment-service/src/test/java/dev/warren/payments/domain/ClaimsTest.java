@@ -91,7 +91,8 @@ class ClaimsTest {
                         "capture-reference",
                         TEN,
                         LATER.plus(Fixtures.TERMS.keysValidFor()),
-                        new RefundBasis(Set.of(), UNITS_OF_FIRST)))
+                        new RefundBasis(
+                                Set.of(), UNITS_OF_FIRST, new RefundBasis.OtherAttempts(PREFIX + "-return-1-", ZERO))))
                 .when(shown("-return-1-1", TEN, RefundStatus.SUCCEEDED))
                 .expectEvents(new PaymentStep.RefundSucceeded(
                         Fixtures.aBill().paymentId(), ORDER, Fixtures.USER, TEN, "re-return-1-1"))
@@ -356,6 +357,37 @@ class ClaimsTest {
         assertThat(((Decided<Payment, ProviderCall>) decision).effects())
                 .singleElement()
                 .matches(call -> ((ProviderCall.GiveBack) call).basis().isOutdatedBy(inDashboard));
+    }
+
+    @Test
+    void of_a_withdrawn_call_that_arrives_again_and_the_next_attempt_only_the_first_to_arrive_is_paid() {
+        RefundBasis first = basisOfLastCall(aCapturedPayment(), FIRST);
+        RefundBasis second =
+                basisOfLastCall(after(aCapturedPayment(), FIRST), shown("-return-1-1", TEN, RefundStatus.WITHDRAWN));
+
+        assertThat(first.isOutdatedBy(paid("-return-1-2", TEN))).isTrue();
+        assertThat(second.isOutdatedBy(paid("-return-1-1", TEN))).isTrue();
+        assertThat(second.isOutdatedBy(paid("-return-11-1", TEN))).isFalse();
+    }
+
+    @Test
+    void the_rest_of_a_return_is_paid_beside_its_first_part() {
+        var partlyPaid =
+                after(aCapturedPayment(), shown("-by-amount", FORTY, RefundStatus.PENDING), returned(1, TEN, FORTY));
+
+        RefundBasis rest = basisOfLastCall(partlyPaid, shown("-by-amount", FORTY, RefundStatus.CANCELLED));
+
+        assertThat(rest.isOutdatedBy(paid("-return-1-1", Money.parse("EUR 2.50"))))
+                .isFalse();
+    }
+
+    private static RefundBasis basisOfLastCall(Payment payment, PaymentInput input) {
+        var decided = (Decided<Payment, ProviderCall>) new PaymentDecider(Fixtures.TERMS).decide(payment, input, LATER);
+        return ((ProviderCall.GiveBack) decided.effects().getLast()).basis();
+    }
+
+    private static Returns paid(String key, Money amount) {
+        return Returns.of(new Refund(PREFIX + key, amount, RefundStatus.SUCCEEDED, "re" + key));
     }
 
     @Test

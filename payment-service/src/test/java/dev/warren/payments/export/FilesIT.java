@@ -6,7 +6,7 @@ import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.edge.paging.Days;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.payments.ledger.Ledger;
 import dev.warren.payments.ledger.TestBooks;
 import dev.warren.payments.provider.Mode;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.local.AccessMatrix;
-import dev.warren.local.AccessMatrix.Owners;
-import dev.warren.local.DocumentedAccess;
+import dev.warren.fixtures.AccessMatrix;
+import dev.warren.fixtures.AccessMatrix.Owners;
+import dev.warren.fixtures.DocumentedAccess;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestTokens;
 import dev.warren.local.internal.service.RunningService;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.events.OrderId;
-import dev.warren.local.RefusalTable;
-import dev.warren.local.Revalidation;
+import dev.warren.fixtures.RefusalTable;
+import dev.warren.fixtures.Revalidation;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.internal.service.RunningService;

@@ -6,7 +6,7 @@ import dev.warren.events.ExactRate;
 import dev.warren.events.OrderTaxes.OfOrder;
 import dev.warren.events.OrderTaxes.OfReturn;
 import dev.warren.events.TaxAmount;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.payments.Fixtures;
 import dev.warren.payments.ledger.Movement.Type;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.UnavailableException;

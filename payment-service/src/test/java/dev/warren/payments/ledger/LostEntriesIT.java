@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.uuid.Generators;
 import dev.warren.events.OrderId;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.local.stripe.StripeGate;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.messaging.UnavailableException;

@@ -7,7 +7,7 @@ import dev.warren.events.ExactRate;
 import dev.warren.events.OrderTaxes.OfOrder;
 import dev.warren.events.OrderTaxes.OfReturn;
 import dev.warren.events.TaxAmount;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.ledger.Entry.Section;

@@ -6,7 +6,7 @@ import static dev.warren.payments.Fixtures.USER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.Together;
+import dev.warren.fixtures.Together;
 import dev.warren.payments.provider.CaptureAnswer.Stage;
 import dev.warren.payments.provider.Refund.RefundStatus;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.OrderId;
 import dev.warren.events.PaymentHolds;
 import dev.warren.events.PaymentStep;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.Fixtures;

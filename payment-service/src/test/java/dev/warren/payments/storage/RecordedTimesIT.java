@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.edge.paging.Days;
 import dev.warren.events.PaymentStep.Outcome;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;

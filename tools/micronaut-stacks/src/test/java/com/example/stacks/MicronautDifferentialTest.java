@@ -8,7 +8,7 @@ import com.example.stacks.Messages.Booked;
 import com.example.stacks.Messages.Money;
 import com.example.stacks.Messages.Priced;
 import com.example.stacks.Messages.Task;
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -44,7 +44,7 @@ class LinkageTest {
         var used = new HashSet<Member>();
         for (var file : new PathMatchingResourcePatternResolver().getResources("classpath*:dev/warren/**/*.class")) {
             var reader = new ClassReader(file.getContentAsByteArray());
-            if (!reader.getClassName().matches("dev/warren/(local|versions)/.*")) {
+            if (!reader.getClassName().matches("dev/warren/(fixtures|local|versions)/.*")) {
                 reader.accept(collectingInto(used), ClassReader.SKIP_DEBUG);
             }
         }

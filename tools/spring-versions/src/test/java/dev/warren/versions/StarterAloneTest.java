@@ -4,8 +4,8 @@ import static dev.warren.versions.TestApplication.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.shop.Orders;
+import dev.warren.fixtures.SocketListener;
 import dev.warren.local.internal.system.Certificates;
-import dev.warren.local.Door;
 import dev.warren.spring.WarrenTemplate;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,7 +29,7 @@ class StarterAloneTest {
     private final TestApplication application = new TestApplication();
 
     @AutoClose
-    private final Door tls = new Door(certificates.context().getServerSocketFactory(), this::forwardToBroker);
+    private final SocketListener tls = new SocketListener(certificates.context().getServerSocketFactory(), this::forwardToBroker);
 
     @BeforeAll
     static void make_a_certificate_for_localhost(@TempDir Path folder) {

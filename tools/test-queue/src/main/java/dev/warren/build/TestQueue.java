@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.inject.Inject;
@@ -32,19 +34,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Packages all modules, and then tests them from one queue, the largest first. Maven 3's own builders start a module
  * only after the tests of all its dependencies. A module with the property {@code test.alone} is the last in the queue,
- * and its integration tests run after all others.
+ * and its integration tests run after all others. They leave some CPU time unused, in which the code checks then run.
  */
 @Named("test-queue")
 final class TestQueue implements Builder {
     private final Builder inDependencyOrder;
     private final LifecycleModuleBuilder moduleBuilder;
     private final Phases phases;
+    private final Costs costs;
 
     @Inject
-    TestQueue(@Named("multithreaded") Builder inDependencyOrder, LifecycleModuleBuilder moduleBuilder, Phases phases) {
+    TestQueue(
+            @Named("multithreaded") Builder inDependencyOrder,
+            LifecycleModuleBuilder moduleBuilder,
+            Phases phases,
+            Costs costs) {
         this.inDependencyOrder = inDependencyOrder;
         this.moduleBuilder = moduleBuilder;
         this.phases = phases;
+        this.costs = costs;
     }
 
     @Override
@@ -56,6 +64,7 @@ final class TestQueue implements Builder {
             ReactorBuildStatus status)
             throws ExecutionException, InterruptedException {
         inDependencyOrder.build(session, reactor, modules, tasks, status);
+        costs.endPhase("build");
         if (session.getResult().hasExceptions()) {
             return;
         }
@@ -63,26 +72,69 @@ final class TestQueue implements Builder {
         session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_NEVER);
         var threads = Executors.newFixedThreadPool(session.getRequest().getDegreeOfConcurrency());
         try {
-            List<? extends Future<?>> runs = StreamSupport.stream(modules.spliterator(), false)
+            List<ProjectSegment> queue = StreamSupport.stream(modules.spliterator(), false)
                     .sorted(Comparator.comparing(TestQueue::runsAlone)
                             .thenComparingLong(
                                     it -> -size(new File(it.getProject().getBasedir(), "src/test"))))
-                    .map(module -> threads.submit(() -> test(module, stepsInQueue(module), session, reactor)))
-                    .collect(Collectors.toList());
-            for (Future<?> run : runs) {
-                run.get();
-            }
-            reportQueueDone(session);
-            for (ProjectSegment module : modules) {
-                if (runsAlone(module)
-                        && !(session.getResult().getBuildSummary(module.getProject()) instanceof BuildFailure)) {
-                    test(module, Phases.INTEGRATION_TESTS, session, reactor);
+                    .toList();
+            boolean checksLater = queue.stream().anyMatch(TestQueue::runsAlone);
+            String permits = session.getUserProperties().getProperty("warren.test.permits");
+            try (var _ = permits == null ? null : new Permits(permits).following(costs.machine::read)) {
+                List<? extends Future<?>> runs = queue.stream()
+                        .map(module ->
+                                threads.submit(() -> test(module, stepsInQueue(module, checksLater), session, reactor)))
+                        .toList();
+                for (Future<?> run : runs) {
+                    run.get();
                 }
+            } catch (IOException e) {
+                throw new UncheckedIOException("Could not use the permits in " + permits, e);
             }
+            costs.endPhase("module-tests");
+            reportQueueDone(session);
+            if (checksLater) {
+                testAloneAndCheck(queue, session, reactor);
+            }
+            costs.logSteps();
         } finally {
             threads.shutdown();
             session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_AT_END);
         }
+    }
+
+    private void testAloneAndCheck(List<ProjectSegment> modules, MavenSession session, ReactorContext reactor)
+            throws ExecutionException, InterruptedException {
+        Queue<ProjectSegment> unchecked = new ConcurrentLinkedQueue<>(modules);
+        unchecked.removeIf(TestQueue::runsAlone);
+        var inBackground = new FutureTask<>(() -> {
+            if (LowPriority.forThisThread()) {
+                check(unchecked, session, reactor);
+            }
+            return null;
+        });
+        Thread.ofPlatform().name("code-checks").start(inBackground);
+        for (ProjectSegment module : modules) {
+            if (runsAlone(module) && !hasFailed(module, session)) {
+                test(module, Phases.INTEGRATION_TESTS, session, reactor);
+            }
+        }
+        costs.endPhase("system-tests");
+        check(unchecked, session, reactor);
+        inBackground.get();
+        costs.endPhase("remaining-checks");
+    }
+
+    private void check(Queue<ProjectSegment> unchecked, MavenSession session, ReactorContext reactor) {
+        for (ProjectSegment module = unchecked.poll(); module != null; module = unchecked.poll()) {
+            // A successful check would replace the failure in Maven's summary.
+            if (!hasFailed(module, session)) {
+                run(module, Phases.CODE_CHECKS, session, reactor);
+            }
+        }
+    }
+
+    private static boolean hasFailed(ProjectSegment module, MavenSession session) {
+        return session.getResult().getBuildSummary(module.getProject()) instanceof BuildFailure;
     }
 
     /** The test kit's {@code WithTestBroker} then stops the broker that the remaining tests do not use. */
@@ -97,15 +149,23 @@ final class TestQueue implements Builder {
         }
     }
 
-    private static Predicate<MojoExecution> stepsInQueue(ProjectSegment module) {
-        return runsAlone(module) ? Phases.TESTS.and(Phases.INTEGRATION_TESTS.negate()) : Phases.TESTS;
+    private static Predicate<MojoExecution> stepsInQueue(ProjectSegment module, boolean checksLater) {
+        if (runsAlone(module)) {
+            return Phases.TESTS.and(Phases.INTEGRATION_TESTS.negate());
+        }
+        return checksLater ? Phases.TESTS.and(Phases.CODE_CHECKS.negate()) : Phases.TESTS;
+    }
+
+    private void run(
+            ProjectSegment module, Predicate<MojoExecution> steps, MavenSession session, ReactorContext reactor) {
+        phases.select(module.getProject(), steps);
+        moduleBuilder.buildProject(module.getSession(), session, reactor, module.getProject(), module.getTaskSegment());
     }
 
     private void test(
             ProjectSegment module, Predicate<MojoExecution> steps, MavenSession session, ReactorContext reactor) {
-        phases.select(module.getProject(), steps);
         long start = System.nanoTime();
-        moduleBuilder.buildProject(module.getSession(), session, reactor, module.getProject(), module.getTaskSegment());
+        run(module, steps, session, reactor);
         Path folder = Path.of(session.getExecutionRootDirectory())
                 .relativize(module.getProject().getBasedir().toPath());
         // tools/test-report reads this line.

@@ -5,9 +5,9 @@ import static dev.warren.users.OpenOrdersReplies.ofPaymentService;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.local.AccessMatrix;
-import dev.warren.local.AccessMatrix.Owners;
-import dev.warren.local.DocumentedAccess;
+import dev.warren.fixtures.AccessMatrix;
+import dev.warren.fixtures.AccessMatrix.Owners;
+import dev.warren.fixtures.DocumentedAccess;
 import dev.warren.local.TestClient.Answer;
 import dev.warren.local.TestTokens;
 import dev.warren.local.internal.service.RunningService;

@@ -3,8 +3,8 @@ package dev.warren.users.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.fixtures.Together;
 import dev.warren.local.TestClient.Answer;
-import dev.warren.local.Together;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.users.Infrastructure;
 import java.util.List;

@@ -22,8 +22,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.local.Await;
-import dev.warren.local.MigratedDatabase;
 import dev.warren.messaging.States.Change;
 import dev.warren.messaging.database.Sql;
 import dev.warren.users.domain.Account;

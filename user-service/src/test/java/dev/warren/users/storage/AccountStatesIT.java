@@ -29,7 +29,7 @@ import dev.warren.events.AddressStore;
 import dev.warren.events.CreditRefusal;
 import dev.warren.events.OrderId;
 import dev.warren.events.UserId;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.Decision;
 import dev.warren.messaging.States.Change;
 import dev.warren.users.Fixtures;

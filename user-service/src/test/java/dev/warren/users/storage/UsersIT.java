@@ -2,7 +2,7 @@ package dev.warren.users.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.util.List;

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 public final class ManagementApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OWN_LOGIN =
-            "Put the name and password of a user with the tag management into " + ManagementAddress.SETTING;
+            "Put the name and password of a user with the tag monitoring into " + ManagementAddress.SETTING;
 
     private final List<ManagementAddress> nodes;
     private final ConnectionFactory broker;
@@ -125,8 +125,8 @@ public final class ManagementApi {
             return MissingNode.getInstance();
         }
         if (response.status() != 200) {
-            throw new IOException(
-                    "%s returned HTTP status %s. %s".formatted(uri, response.status(), remedy(response, node, login)));
+            throw new IOException("%s returned HTTP status %s. %s"
+                    .formatted(uri, response.status(), remedy(path, response, node, login)));
         }
         return json(response.body())
                 .orElseThrow(() ->
@@ -142,7 +142,7 @@ public final class ManagementApi {
         }
     }
 
-    private String remedy(Response response, ManagementAddress node, Login login) {
+    private String remedy(String path, Response response, ManagementAddress node, Login login) {
         if (response.status() != 401 && response.status() != 403) {
             return "Check %s, its path prefix and the virtual host".formatted(ManagementAddress.SETTING);
         }
@@ -151,6 +151,10 @@ public final class ManagementApi {
         }
         if (node.login().isEmpty() && usesCertificate()) {
             return "The management API accepts no certificate as a login. " + OWN_LOGIN;
+        }
+        if (node.login().isPresent() && path.startsWith("user-limits/")) {
+            return "Check the login, and give %s the tag monitoring, which it needs to read another user's limits"
+                    .formatted(login);
         }
         return "Check the login, and give %s access to the virtual host and the tag management, or policymaker if it has that"
                 .formatted(login);

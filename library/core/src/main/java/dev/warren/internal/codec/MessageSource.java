@@ -25,7 +25,7 @@ public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSer
     /** The data of a saga, or a message of an earlier release. Neither can be corrected by its publisher. */
     private static final MessageSource STORED = new MessageSource(false, false, false, Set.of());
 
-    private static final ThreadLocal<MessageSource> CURRENT = ThreadLocal.withInitial(() -> STORED);
+    private static final ScopedValue<MessageSource> CURRENT = ScopedValue.newInstance();
 
     /** Returns the headers from which {@link #of} learns how a body was written. */
     public static Map<String, Object> describing(boolean sendsZeros, Set<String> kotlinNames) {
@@ -63,17 +63,11 @@ public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSer
     }
 
     public static MessageSource current() {
-        return CURRENT.get();
+        return CURRENT.orElse(STORED);
     }
 
     /** Makes this the {@link #current} source while a message is read. */
     public <T> T during(Supplier<T> reading) {
-        MessageSource outer = CURRENT.get();
-        CURRENT.set(this);
-        try {
-            return reading.get();
-        } finally {
-            CURRENT.set(outer);
-        }
+        return ScopedValue.where(CURRENT, this).call(reading::get);
     }
 }

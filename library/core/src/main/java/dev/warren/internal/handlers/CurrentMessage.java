@@ -7,12 +7,23 @@ import java.util.Optional;
 
 /** Gives a framework's listener the properties that the public metadata of a message lacks. */
 public final class CurrentMessage {
-    static final ThreadLocal<Delivery> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<Delivery> CURRENT = ScopedValue.newInstance();
 
     private CurrentMessage() {}
 
+    static void during(Delivery delivery, HandlerDefinition.Body handler, Invocation invocation) throws Exception {
+        ScopedValue.where(CURRENT, delivery).call(() -> {
+            handler.call(invocation);
+            return null;
+        });
+    }
+
     /** Returns empty unless this thread handles a message from a handler's own queues. */
     public static Optional<ForeignMessage> asSent() {
-        return Optional.ofNullable(CURRENT.get()).map(it -> PlainMessages.asSent(it.properties(), it.body()));
+        if (!CURRENT.isBound()) {
+            return Optional.empty();
+        }
+        Delivery delivery = CURRENT.get();
+        return Optional.ofNullable(PlainMessages.asSent(delivery.properties(), delivery.body()));
     }
 }

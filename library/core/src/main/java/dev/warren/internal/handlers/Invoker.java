@@ -61,15 +61,15 @@ final class Invoker {
         BorrowedConnection.refuseCommits(invocation.transaction(), true);
         try (var watched = monitor.watch(task);
                 var traced = Traces.span(invocation.trace()).makeCurrent()) {
-            if (!task.handler().sources().isEmpty()) {
-                CurrentMessage.CURRENT.set(task.delivery());
+            if (task.handler().sources().isEmpty()) {
+                task.handler().body().call(invocation);
+            } else {
+                CurrentMessage.during(task.delivery(), task.handler().body(), invocation);
             }
-            task.handler().body().call(invocation);
             return aborted ? new IllegalStateException("The service stopped before the handler returned") : null;
         } catch (Throwable e) {
             return describable(e);
         } finally {
-            CurrentMessage.CURRENT.remove();
             BorrowedConnection.refuseCommits(invocation.transaction(), false);
             Thread.interrupted();
             running.remove(Thread.currentThread());

@@ -21,7 +21,7 @@ public record Format8Check(FrameworkHooks service) {
     private static final String OTHER_HEADERS = """
             Its tables come from data format 8 or earlier, so it has neither sent nor checked the headers warren-json \
             and __TypeId__ on existing queues and exchanges, and a consumer could misread its messages. Set \
-            warren.json=format-8, or follow the changelog's section "Applications from format 8 or earlier\"""";
+            warren.json=format-8, or follow the manual's upgrade steps for "Applications from format 8 or earlier\"""";
 
     /**
      * Later releases have marked such a service with an instance of the service '*'. An instance whose service is not

@@ -28,8 +28,8 @@ public final class Settings {
             new Unit("us", Duration.ofNanos(1_000)),
             new Unit("ns", Duration.ofNanos(1)));
 
-    /** Set while all settings are checked together, so that a failed check is collected instead of thrown. */
-    private static final ThreadLocal<List<Bounds>> HEARD = new ThreadLocal<>();
+    /** Bound while all settings are checked together, so that a failed check is collected instead of thrown. */
+    private static final ScopedValue<List<Bounds>> COLLECTED = ScopedValue.newInstance();
 
     private Settings() {}
 
@@ -133,9 +133,8 @@ public final class Settings {
         String refusal = isWithin
                 ? ""
                 : "%s must be %s..%s but was %s".formatted(key, written(least), written(most), written(value));
-        List<Bounds> heard = HEARD.get();
-        if (heard != null) {
-            heard.add(new Bounds(key, written(least), written(most), refusal));
+        if (COLLECTED.isBound()) {
+            COLLECTED.get().add(new Bounds(key, written(least), written(most), refusal));
         } else if (!isWithin) {
             throw new IllegalArgumentException(refusal);
         }
@@ -143,14 +142,9 @@ public final class Settings {
 
     /** Runs checks of settings on this thread, and returns all of them instead of ending at the first that fails. */
     public static List<Bounds> collectChecks(Runnable checks) {
-        var heard = new ArrayList<Bounds>();
-        HEARD.set(heard);
-        try {
-            checks.run();
-        } finally {
-            HEARD.remove();
-        }
-        return heard;
+        var collected = new ArrayList<Bounds>();
+        ScopedValue.where(COLLECTED, collected).run(checks);
+        return collected;
     }
 
     /** As it stands in a configuration: {@code 90d}, not {@code PT2160H}. */

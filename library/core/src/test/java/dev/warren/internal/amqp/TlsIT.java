@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.ConnectionFactory;
+import dev.warren.fixtures.HandshakeServer;
 import dev.warren.internal.support.UntrustedPeerException;
-import dev.warren.local.SilentPeer;
 import dev.warren.local.internal.system.Certificates;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,14 +23,14 @@ class TlsIT {
     static Path folder;
 
     private static Certificates certificates;
-    private static SilentPeer peer;
+    private static HandshakeServer peer;
 
     private final ConnectionFactory factory = new ConnectionFactory();
 
     @BeforeAll
     static void start_a_peer_with_a_certificate_for_another_host() {
         certificates = new Certificates(folder).make("dns:elsewhere.example", Duration.ZERO);
-        peer = new SilentPeer(certificates);
+        peer = new HandshakeServer(certificates);
     }
 
     @AfterAll

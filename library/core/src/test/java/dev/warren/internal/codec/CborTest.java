@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.warren.internal.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;

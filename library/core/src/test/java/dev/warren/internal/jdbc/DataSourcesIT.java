@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.fixtures.LocalPgBouncer;
 import dev.warren.internal.connections.Forwarding;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
 import dev.warren.internal.jdbc.Migrations.Series;
-import dev.warren.local.LocalPgBouncer;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.warren.internal.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.fixtures.DatabaseTemplate;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
-import dev.warren.local.DatabaseTemplate;
 import dev.warren.local.TestDatabase;
 
 /** Creates databases that are migrated already. A test of migrations uses {@link TestDatabase#fresh} instead. */

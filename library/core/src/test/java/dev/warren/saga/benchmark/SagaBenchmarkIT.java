@@ -7,11 +7,11 @@ import ch.qos.logback.classic.Logger;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.local.Await;
-import dev.warren.local.NeedsLocalNode;
-import dev.warren.local.RabbitNode;
-import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
+import dev.warren.local.internal.servers.RabbitNode;
+import dev.warren.local.internal.servers.TestNodes;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.Trips.*;
@@ -47,7 +47,7 @@ class SagaBenchmarkIT {
     private static final int ROUNDS = Integer.getInteger("warren.rounds", 3);
 
     @AutoClose
-    private final RabbitNode broker = TestBroker.dedicatedNode();
+    private final RabbitNode broker = TestNodes.dedicated();
 
     @AutoClose
     private final HikariDataSource definitionDatabase =

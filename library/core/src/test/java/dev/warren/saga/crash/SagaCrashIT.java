@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
-import dev.warren.local.TestSeed;
 import dev.warren.local.TestVhost;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;

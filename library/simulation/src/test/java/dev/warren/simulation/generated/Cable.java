@@ -1,6 +1,6 @@
 package dev.warren.simulation.generated;
 
-import dev.warren.local.Door;
+import dev.warren.fixtures.SocketListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -14,12 +14,12 @@ final class Cable implements AutoCloseable {
 
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final URI server;
-    private final Door door;
+    private final SocketListener door;
     private volatile boolean isCut;
 
     Cable(URI server) {
         this.server = server;
-        door = new Door(ServerSocketFactory.getDefault(), this::connect);
+        door = new SocketListener(ServerSocketFactory.getDefault(), this::connect);
     }
 
     /** Returns the server's address with this cable in its place. */

@@ -2,7 +2,7 @@ package dev.warren.simulation.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.local.TestSeed;
+import dev.warren.fixtures.TestSeed;
 import dev.warren.simulation.SagaVerifier;
 import java.time.Instant;
 import java.util.ArrayList;

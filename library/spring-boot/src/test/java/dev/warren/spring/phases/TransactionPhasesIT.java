@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import dev.warren.Event;
 import dev.warren.WarrenBuilder;
-import dev.warren.local.RecordingDriver;
+import dev.warren.fixtures.RecordingDriver;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;

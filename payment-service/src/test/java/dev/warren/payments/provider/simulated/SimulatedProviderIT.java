@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.local.MigratedDatabase;
+import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.payments.provider.CaptureAnswer;
 import dev.warren.payments.provider.OutcomeUnknownException;

@@ -234,6 +234,20 @@ class StripeProviderTest extends ProviderContract {
     }
 
     @Test
+    void a_partial_refund_that_got_a_500_waits_until_stripe_forgets_it_and_is_then_made_once() {
+        String intent = paid("pm_card_visa");
+        eachWriteOnce(Luck.FAILS_BEFORE);
+
+        assertThat(certain(() -> provider.refund("part", intent, TEN)).status()).isEqualTo(RefundStatus.ASKED);
+        assertThat(held()).isEqualTo(4250);
+
+        stripe.expireFailedRefunds();
+
+        assertThat(provider.refund("part", intent, TEN).status()).isEqualTo(RefundStatus.PENDING);
+        assertThat(held()).isEqualTo(3250);
+    }
+
+    @Test
     void a_dashboard_refund_between_the_reading_and_the_request_is_no_failure() {
         String intent = paid("pm_card_visa");
         stripe.luck(request -> {

@@ -128,6 +128,11 @@ public final class StripeGate {
         };
     }
 
+    /** Forgets each 500 that is stored for the key of a refund, as Stripe does after a day. */
+    synchronized void expireFailedRefunds() {
+        keys.values().removeIf(it -> it.request().startsWith("[refunds]") && Reply.BROKEN.equals(it.reply()));
+    }
+
     public synchronized boolean isLate() {
         return !late.isEmpty();
     }

@@ -113,6 +113,11 @@ public final class StripeStandIn implements AutoCloseable {
         luck = ofRequest;
     }
 
+    /** Forgets each 500 that is stored for the key of a refund, for a test that cannot wait the day that Stripe takes. */
+    public void expireFailedRefunds() {
+        gate.expireFailedRefunds();
+    }
+
     /** What the services are told, to use it. */
     public Map<String, String> settings() {
         return settings(uri());

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * <ol>
  *   <li>Copy the POM of user-service, and change {@code artifactId}, {@code name} and {@code mainClass}. List the
  *       module after the other services in the root POM's profile {@code shop}, and as a dependency of
- *       {@code tools/dev}.
+ *       {@code tools/admin}.
  *   <li>Create the package {@code dev.warren.points}. {@code ArchitectureTest} expects its last part to be the name of
  *       the database, which is the event prefix with a final {@code s}.
  *   <li>Write the main class, the decider, its {@code States} and a Flyway migration in {@code db/migration}.

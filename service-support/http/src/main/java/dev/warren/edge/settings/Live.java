@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  *
  * <p>A service that is a module of this repository follows the settings file if it depends on
  * {@code dev.warren:warren-settings}. That module builds on this HTTP layer, and is not for a service with one of the
- * library's starters. {@code ./warren settings set} validates the settings of the modules on which {@code tools/dev}
+ * library's starters. {@code ./warren settings set} validates the settings of the modules on which {@code tools/admin}
  * depends, and needs {@code --own} for any other.
  *
  * @since 0.1.0

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.edge.testing.Announced;
+import dev.warren.fixtures.HandshakeServer;
 import dev.warren.local.Await;
-import dev.warren.local.SilentPeer;
 import dev.warren.local.internal.system.Certificates;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -108,7 +108,7 @@ class EncryptedGatewayTest implements TestPropertyProvider {
 
     @Test
     void an_instance_with_a_certificate_for_another_service_is_not_asked() throws Exception {
-        try (var impostor = new SilentPeer(certificates)) {
+        try (var impostor = new HandshakeServer(certificates)) {
             announced.all().add(Announced.instance("sorter", impostor.port()));
             HttpResponse<String> answer = ask(Version.HTTP_1_1, "/services/sorter/health", "");
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.warren.edge.testing.Announced;
 import dev.warren.edge.testing.Wire;
-import dev.warren.local.Door;
+import dev.warren.fixtures.SocketListener;
 import dev.warren.messaging.registry.Instance;
 import java.io.IOException;
 import java.net.Socket;
@@ -25,11 +25,11 @@ final class Posed implements AutoCloseable {
     private final Instance instance;
     private final Manners manners;
     private final List<String> heads = new CopyOnWriteArrayList<>();
-    private final Door door;
+    private final SocketListener door;
 
     Posed(String service, String route, Manners manners) {
         this.manners = manners;
-        door = new Door(ServerSocketFactory.getDefault(), this::meet);
+        door = new SocketListener(ServerSocketFactory.getDefault(), this::meet);
         instance = Announced.instance(service, door.port(), route);
     }
 

@@ -3,9 +3,9 @@ package dev.warren.versions.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.warren.fixtures.TestSeed;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
-import dev.warren.local.TestSeed;
 import dev.warren.spring.WarrenTemplate;
 import dev.warren.versions.differential.SharedQueue.Emptied;
 import dev.warren.versions.differential.SharedQueue.Filled;

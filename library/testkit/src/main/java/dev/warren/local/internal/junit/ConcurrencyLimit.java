@@ -37,7 +37,7 @@ public final class ConcurrencyLimit implements TestExecutionListener {
     }
 
     /** The first segment is the engine. */
-    private static boolean isTopLevelClass(TestIdentifier test) {
+    static boolean isTopLevelClass(TestIdentifier test) {
         return test.getUniqueIdObject().getSegments().size() == 2;
     }
 }

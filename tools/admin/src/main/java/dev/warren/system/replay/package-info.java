@@ -1,0 +1,5 @@
+/** Replays events from the journal or from a file to a queue. */
+@NullMarked
+package dev.warren.system.replay;
+
+import org.jspecify.annotations.NullMarked;

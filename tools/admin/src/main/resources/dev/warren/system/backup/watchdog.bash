@@ -1,0 +1,63 @@
+# Usage: bash watchdog.bash SECONDS ATTEMPTS PGBACKREST --config=FILE ARGUMENT...
+# Stops a call of pgBackRest that makes no progress for SECONDS, and exits with 124 if each attempt ends that way.
+# pgBackRest's own timeout restarts with every keepalive of an SFTP server, so it can wait for ever.
+limit=$1 attempts=$2
+shift 2
+step=$((limit / 10 + 1))
+# More than the keepalives of a server that otherwise hangs.
+least_bytes=32768
+
+# The workers inherit this variable. The process that fetches log ahead also serves the later calls of archive-get.
+mark=WARREN_BACKUP_CALL=$$
+[[ " $* " != *" archive-get "* ]] || mark=WARREN_BACKUP_CALL=$2
+
+processes() { grep -lszxF -- "$mark" /proc/[0-9]*/environ | cut -d / -f 3; }
+
+# The file io does not count the traffic of SFTP.
+bytes_moved() { # PID...
+  local total=0 pid bytes sockets
+  sockets=$(ss -tinpHO)
+  for pid; do
+    for bytes in $({ cat "/proc/$pid/io"; grep -F "pid=$pid," <<<"$sockets"; } 2>/dev/null |
+      grep -oE '([rw]char|bytes_acked|bytes_received): ?[0-9]+' | cut -d : -f 2); do
+      total=$((total + bytes))
+    done
+  done
+  echo $total
+}
+
+waits_for_disk() { # PID...
+  local pid
+  for pid; do ! grep -qs '^State:.D' "/proc/$pid/status" || return 0; done
+  return 1
+}
+
+# Returns when the call has ended, which closes the descriptor 3, and fails when it has stalled.
+await_end() {
+  local idle=0 before=0 now pids
+  while read -rt $step -u 3; [ $? -gt 128 ]; do
+    pids=$(processes)
+    now=$(bytes_moved $pids)
+    # The sum falls when a worker or a connection ends.
+    if ((now < before || now - before >= least_bytes)) || waits_for_disk $pids; then
+      idle=0 before=$now
+    elif (((idle += step) >= limit)); then
+      return 1
+    fi
+  done
+}
+
+exec 4>&1
+for ((attempt = 1; attempt <= attempts; attempt++)); do
+  exec 3< <(env "$mark" "$@" >&4 3<&- 4>&-; exit $?)
+  call=$!
+  if await_end; then
+    wait $call
+    exit
+  fi
+  # After SIGTERM, pgBackRest would close its connection, and hang again.
+  kill -KILL $(processes) 2>/dev/null
+  wait $call
+  echo "ERROR: pgBackRest was stopped, because it made no progress for $limit seconds." >&2
+done
+exit 124

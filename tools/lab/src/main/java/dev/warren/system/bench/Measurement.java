@@ -1,0 +1,118 @@
+package dev.warren.system.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.local.management.ManagementApi;
+import dev.warren.system.bench.Measured.Latency;
+import dev.warren.system.bench.Work.Batches;
+import dev.warren.system.topology.SystemTopology;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * All measurements of one system, with the result of the consistency check.
+ *
+ * @param clock describes the source of an order's confirmation time
+ * @param proxied the runs through the database proxies; none for a system that was already running
+ */
+public record Measurement(
+        Instant at,
+        Map<String, String> machine,
+        Bench.Plan plan,
+        List<String> perfTest,
+        String clock,
+        Setting setting,
+        List<Run> runs,
+        List<Proxied> proxied,
+        List<String> findings) {
+
+    /** Adds the runs through the proxies, and the findings of the consistency check. */
+    Measurement with(List<Proxied> throughProxies, List<String> found) {
+        return new Measurement(at, machine, plan, perfTest, clock, setting, runs, throughProxies, found);
+    }
+
+    ObjectNode figures() {
+        var figures = (ObjectNode) Figures.median(runs.stream().map(Figures::of).toList());
+        if (!proxied.isEmpty()) {
+            figures.set(
+                    "throughProxy",
+                    Figures.median(proxied.stream().map(Figures::of).toList()));
+        }
+        return figures;
+    }
+
+    /** The confirmations of all runs, by stint. */
+    Map<String, Latency> confirmed() {
+        return gathered(
+                runs.stream().flatMap(Run::stints).toList(),
+                it -> Map.of(it.stint().name(), it.confirmed()),
+                Latency::plus);
+    }
+
+    Map<String, Batches> batches() {
+        return gathered(runs, run -> run.work().batches(), Batches::plus);
+    }
+
+    private static <T, V> Map<String, V> gathered(
+            List<T> from, Function<T, Map<String, V>> values, BinaryOperator<V> sum) {
+        var gathered = new LinkedHashMap<String, V>();
+        from.forEach(it -> values.apply(it).forEach((name, value) -> gathered.merge(name, value, sum)));
+        return gathered;
+    }
+
+    /** For people. */
+    public Stream<String> lines() {
+        return Stream.of(List.of(setting.heading()), Figures.lines(figures()), findings)
+                .flatMap(List::stream);
+    }
+
+    /** For programs, one line; nothing is rounded. */
+    public String json() {
+        return figures().put("setting", setting.label()).toString();
+    }
+
+    /** Everything measured once. */
+    record Run(Measured closed, Work work, PerfTest.Limit limit, List<Measured> open, Level left) {
+
+        Stream<Measured> stints() {
+            return Stream.concat(Stream.of(closed), open.stream());
+        }
+    }
+
+    /**
+     * The size of an idle system's data. Over many runs, it shows what grows without limit.
+     *
+     * @param messages in all queues, dead letters among them; streams are none
+     * @param heap bytes that were alive in the services, all together, when each collected its old generation last
+     */
+    record Level(long orders, long messages, long databases, long heap) {
+
+        /** Blocks for a dozen round trips; counting a million orders takes a tenth of a second. */
+        static Level of(Subject subject) {
+            return new Level(
+                    subject.live().count("order-service", "select count(*) from orders"),
+                    messages(subject),
+                    SystemTopology.PARTICIPANTS.stream()
+                            .mapToLong(participant -> subject.live()
+                                    .count(participant.name(), "select pg_database_size(current_database())"))
+                            .sum(),
+                    (long) subject.sum("jvm_gc_live_data_size_bytes"));
+        }
+
+        private static long messages(Subject subject) {
+            JsonNode queues = subject.live()
+                    .admin()
+                    .get("queues/" + ManagementApi.encoded(subject.live().vhost()));
+            return queues.valueStream()
+                    .filter(queue -> !queue.path("type").asText().equals("stream"))
+                    .filter(queue -> !queue.path("name").asText().endsWith(".marker"))
+                    .mapToLong(queue -> queue.path("messages").asLong())
+                    .sum();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.warren.system.documents;
+
+import dev.warren.extras.protobuf.ProtoFiles;
+import dev.warren.system.launcher.Home;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Regenerates the documents after a change of a route, an event or a setting. */
+@Command(
+        name = "documents",
+        description = "Regenerate the files that are derived from the code: the OpenAPI and AsyncAPI"
+                + " documents, the Protobuf files, the references of commands and settings, Spring's IDE metadata,"
+                + " the broker definitions, and the per-service entries in the deployment files.")
+public final class DocumentsCommand implements Callable<Integer> {
+
+    static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
+    static final Path ASYNCAPI = Path.of("events-schema/src/main/resources/asyncapi.yaml");
+    static final Path CONFIGURATION = Path.of("docs/reference/configuration.md");
+    static final Path HINTS = Path.of("library/core/src/main/resources/META-INF/spring-configuration-metadata.json");
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        write(Home.here().project());
+        Files.writeString(Home.here().project().resolve("docs/reference/commands.md"), CommandsPage.text(spec.root()));
+        return 0;
+    }
+
+    static void write(Path project) throws IOException {
+        Files.writeString(project.resolve(OPENAPI), OpenApi.text());
+        Files.writeString(project.resolve(ASYNCAPI), ShopMessages.asyncApi());
+        ProtoFiles.write(project.resolve(ASYNCAPI).resolveSibling("schemas"));
+        Files.writeString(project.resolve(CONFIGURATION), Configuration.text(project));
+        Files.writeString(project.resolve(HINTS), LibraryConfiguration.hints());
+        for (var file : Deployment.texts(project).entrySet()) {
+            Path path = project.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+    }
+}
