@@ -18,6 +18,7 @@ final class Phases implements ProjectExecutionListener {
             step -> String.valueOf(step.getLifecyclePhase()).matches(".*test.*|verify");
     static final Predicate<MojoExecution> INTEGRATION_TESTS =
             step -> step.getArtifactId().equals("maven-failsafe-plugin");
+    static final Predicate<MojoExecution> KOTLIN = step -> step.getArtifactId().equals("kotlin-maven-plugin");
     static final Predicate<MojoExecution> CODE_CHECKS = step ->
             step.getExecutionId().equals("error-prone") || step.getArtifactId().equals("spotless-maven-plugin");
 

@@ -64,6 +64,7 @@ final class TestQueue implements Builder {
             ReactorBuildStatus status)
             throws ExecutionException, InterruptedException {
         inDependencyOrder.build(session, reactor, modules, tasks, status);
+        compileKotlinTests(modules, session, reactor);
         costs.endPhase("build");
         if (session.getResult().hasExceptions()) {
             return;
@@ -99,6 +100,16 @@ final class TestQueue implements Builder {
         } finally {
             threads.shutdown();
             session.getRequest().setReactorFailureBehavior(MavenExecutionRequest.REACTOR_FAIL_AT_END);
+        }
+    }
+
+    /** Kotlin's compiler runs inside Maven, where it can fail with an internal error while other modules are built. */
+    private void compileKotlinTests(ProjectBuildList modules, MavenSession session, ReactorContext reactor) {
+        for (ProjectSegment module : modules) {
+            if (module.getProject().getPlugin("org.jetbrains.kotlin:kotlin-maven-plugin") != null
+                    && !session.getResult().hasExceptions()) {
+                run(module, Phases.TESTS.and(Phases.KOTLIN), session, reactor);
+            }
         }
     }
 
@@ -150,10 +161,11 @@ final class TestQueue implements Builder {
     }
 
     private static Predicate<MojoExecution> stepsInQueue(ProjectSegment module, boolean checksLater) {
+        Predicate<MojoExecution> steps = Phases.TESTS.and(Phases.KOTLIN.negate());
         if (runsAlone(module)) {
-            return Phases.TESTS.and(Phases.INTEGRATION_TESTS.negate());
+            return steps.and(Phases.INTEGRATION_TESTS.negate());
         }
-        return checksLater ? Phases.TESTS.and(Phases.CODE_CHECKS.negate()) : Phases.TESTS;
+        return checksLater ? steps.and(Phases.CODE_CHECKS.negate()) : steps;
     }
 
     private void run(
