@@ -48,8 +48,8 @@ record PgBackRest(Watchdog watchdog, Path folder) {
     /** Nothing else repeats the calls of a restore. */
     private static final int RESTORE_ATTEMPTS = 3;
 
-    /** pgBackRest would give a slow transfer of log only a minute. The watchdog ends a wait without progress. */
-    private static final String WAIT_FOR_LOG = "--archive-timeout=3600";
+    /** pgBackRest would give a slow transfer of log only a minute. This is its maximum; the watchdog ends a hang. */
+    private static final String WAIT_FOR_LOG = "--archive-timeout=86400";
 
     /** Writes the configuration into a folder of its own, so that the one in effect stays until this one has worked. */
     static PgBackRest of(Destination destination, Server server) throws IOException {

@@ -11,6 +11,17 @@ least_bytes=32768
 mark=WARREN_BACKUP_CALL=$$
 [[ " $* " != *" archive-get "* ]] || mark=WARREN_BACKUP_CALL=$2
 
+# A backup waits until the earlier log is archived, which PostgreSQL's container does.
+archive_status=
+[[ ! " $* " =~ \ backup\ .*--pg1-path=([^ ]+) ]] || archive_status=${BASH_REMATCH[1]}/pg_wal/archive_status
+
+# A single file is no backlog, or the usual uploads would hide a backup that hangs.
+oldest_of_backlog() {
+  [[ $archive_status ]] || return 0
+  local files=("$archive_status"/*.ready)
+  ((${#files[@]} < 2)) || echo "${files[0]}"
+}
+
 processes() { grep -lszxF -- "$mark" /proc/[0-9]*/environ | cut -d / -f 3; }
 
 # The file io does not count the traffic of SFTP.
@@ -34,13 +45,16 @@ waits_for_disk() { # PID...
 
 # Returns when the call has ended, which closes the descriptor 3, and fails when it has stalled.
 await_end() {
-  local idle=0 before=0 now pids
-  while read -rt $step -u 3; [ $? -gt 128 ]; do
+  local idle=0 before=0 now pids oldest
+  while oldest=$(oldest_of_backlog); read -rt $step -u 3; [ $? -gt 128 ]; do
     pids=$(processes)
     now=$(bytes_moved $pids)
     # The sum falls when a worker or a connection ends.
     if ((now < before || now - before >= least_bytes)) || waits_for_disk $pids; then
       idle=0 before=$now
+    elif [[ $oldest && ! -e $oldest ]]; then
+      # The longer pgBackRest has waited for the log, the longer it pauses before it looks again.
+      limit=$((limit + idle + step)) idle=0
     elif (((idle += step) >= limit)); then
       return 1
     fi
