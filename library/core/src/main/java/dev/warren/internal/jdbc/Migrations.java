@@ -94,13 +94,23 @@ public final class Migrations {
             throw new MigrationsRefused("UPGRADE_REFUSED: " + String.join(" ", problems));
         }
         var ownPool = MigrationConnections.ownPool(database, settings);
-        if (ownPool.isPresent()) {
-            migrateWithProgress(ownPool.get());
-        } else {
+        if (ownPool.isEmpty()) {
             // Reporting the progress would take a third connection from the application's pool.
             migrateInTurn(MigrationSessions.of(MigrationConnections.borrowed(database, settings)));
+        } else if (!isKnownToBeComplete()) {
+            migrateWithProgress(ownPool.get());
         }
         checkApplicationRole();
+    }
+
+    /** A separate login is always tried, so that a wrong one shows before an upgrade needs it. */
+    private boolean isKnownToBeComplete() throws SQLException {
+        if (!series.equals(List.of(OF_THE_RUNTIME)) || settings.username() != null || settings.url() != null) {
+            return false;
+        }
+        try (var borrowed = BorrowedConnection.forReading(database)) {
+            return CompleteHistories.contains(borrowed.connection(), Schema.of(database));
+        }
     }
 
     /** @throws MigrationsRefused {@code TABLES_WITHHELD}, {@code MORE_THAN_DML} */
@@ -166,7 +176,9 @@ public final class Migrations {
         if (applied.contains(1)) {
             Sql.transact(as, it -> Sql.update(it, Schema.of(database).resolve(ADMIT_NO_GUESTS)));
         }
-        if (!applied.isEmpty()) {
+        if (applied.isEmpty()) {
+            Sql.transact(as, it -> CompleteHistories.add(it, Schema.of(database)));
+        } else {
             Sql.transact(as, it -> history.remember(it, applied.getLast()));
         }
     }

@@ -3,9 +3,11 @@ package dev.warren.internal.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,23 @@ class MigrationsIT {
                 .isInstanceOf(MigrationsRefused.class)
                 .hasMessageStartingWith("TABLES_WITHHELD: role " + fresh.user())
                 .hasMessageContaining("lacks some on outbox; grant them");
+    }
+
+    @Test
+    void a_history_that_was_found_complete_is_not_validated_again_until_it_changes() throws SQLException {
+        var migrations = new Migrations(owners, new MigrationsConfiguration(null, null, false, false, false, null));
+        migrations.run();
+        migrations.run();
+
+        var lock = MigrationLock.await(applications);
+        try {
+            assertTimeoutPreemptively(Await.LIMIT, migrations::run);
+        } finally {
+            lock.end();
+        }
+
+        asOwner("update messaging_schema_history set checksum = 0 where type = 'SQL'");
+        assertThatThrownBy(migrations::run).hasMessageContaining("checksum mismatch");
     }
 
     private MigrationsConfiguration byOwner() {
