@@ -130,8 +130,8 @@ class DeliveryLimitIT {
     private void setReadOnly(boolean isReadOnly) throws SQLException {
         var pool = workshop.database;
         if (isReadOnly) {
-            // The pool fills in the background, and would keep a writable connection that it is just opening.
-            await().until(() -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize());
+            // The pool would keep a writable connection that it is just opening.
+            workshop.fillPool();
         }
         try (var owner = DriverManager.getConnection(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword());
                 var statement = owner.createStatement()) {

@@ -268,10 +268,9 @@ class HandlerOptionsIT {
         workshop.publish(new Job("survives"));
         await().until(() -> messages.size() == 1);
 
-        // The pool fills in the background, and a writable connection that it is just opening could be missed below.
-        var pool = workshop.database;
-        await().until(() -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize());
-        try (var operator = pool.getConnection()) {
+        // A writable connection that the pool is just opening could be missed below.
+        workshop.fillPool();
+        try (var operator = workshop.database.getConnection()) {
             String database = "alter database " + operator.getCatalog();
             Sql.update(operator, database + " set default_transaction_read_only = on");
             // Selects by user, because the owner may not terminate an autovacuum worker in its database.

@@ -43,7 +43,11 @@ class RowsReadIT {
 
     RowsReadIT() throws SQLException {}
 
-    private static final int ROWS = 100_000;
+    /** Reading a table whole even once must exceed the {@link #NOISE} of several periods. */
+    private static final int ROWS = 20_000;
+
+    /** The same for a table of which the service reads {@link #SAMPLES}. */
+    private static final int SAMPLED_ROWS = 100_000;
 
     /** Longer than the thirty seconds of the gauges. The test shortens the other intervals. */
     private static final Duration IDLE = ofSeconds(32);
@@ -105,7 +109,7 @@ class RowsReadIT {
             empty = measure(warren, "empty");
         }
         for (String table : FullTables.names()) {
-            FullTables.fill(workshop.database, table, ROWS);
+            FullTables.fill(workshop.database, table, SAMPLES.containsKey(table) ? SAMPLED_ROWS : ROWS);
         }
         // An outage extends every deadline, and a pause of a busy machine must not count as one.
         workshop.execute(
@@ -171,8 +175,8 @@ class RowsReadIT {
     /** A session reports its statistics when it ends. */
     private Map<String, Long> rowsRead() throws SQLException {
         var pool = workshop.database;
-        // The pool fills in the background, and would keep a connection that it is just opening.
-        await().until(() -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize());
+        // The pool would keep a connection that it is just opening.
+        workshop.fillPool();
         String now = workshop.texts("select now()").getFirst();
         pool.getHikariPoolMXBean().softEvictConnections();
         await().until(() -> workshop.texts(

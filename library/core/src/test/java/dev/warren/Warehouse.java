@@ -62,7 +62,6 @@ final class Warehouse implements AutoCloseable {
 
     private HikariDataSource prepare(HikariDataSource pool) throws Exception {
         add(pool);
-        pool.setMinimumIdle(0);
         Sql.transact(pool, it -> Sql.update(it, "create table done (position serial, name text)"));
         return pool;
     }

@@ -13,6 +13,7 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.deadletters.Filter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,17 @@ final class Workshop implements AutoCloseable {
 
     void execute(String statement) throws SQLException {
         Sql.transact(database, it -> Sql.update(it, statement));
+    }
+
+    /** Returns when the pool has all its connections, and so is not opening one. */
+    void fillPool() throws SQLException {
+        var borrowed = new ArrayList<Connection>();
+        while (database.getHikariPoolMXBean().getTotalConnections() < database.getMaximumPoolSize()) {
+            borrowed.add(database.getConnection());
+        }
+        for (Connection connection : borrowed) {
+            connection.close();
+        }
     }
 
     /** Waits for this many dead letters and returns them whole. */

@@ -11,7 +11,7 @@ final class TrackingPool extends HikariDataSource {
 
     TrackingPool(String jdbcUrl) {
         setJdbcUrl(jdbcUrl);
-        setMinimumIdle(0);
+        setMinimumIdle(1);
     }
 
     static boolean isUsedByCurrentThread() throws SQLException {

@@ -21,9 +21,11 @@ public final class Migrated {
         return WARREN.copy();
     }
 
-    /** Returns the owner's pool of a new database with Warren's tables. */
+    /** Returns the owner's pool of a new database with Warren's tables. It opens only the connections that are used. */
     public static HikariDataSource pool() {
-        return (HikariDataSource) database().pool();
+        var pool = (HikariDataSource) database().pool();
+        pool.setMinimumIdle(1);
+        return pool;
     }
 
     /** Returns a new database with Warren's tables and those of {@code db/migration}. */

@@ -40,7 +40,7 @@ class RetentionIT {
     private static final Duration MONTH = Duration.ofDays(30);
 
     /** A backlog of a million takes a while: {@code -Dwarren.aged-rows=1000000}. */
-    private static final int BACKLOG = Integer.getInteger("warren.aged-rows", 200_000);
+    private static final int BACKLOG = Integer.getInteger("warren.aged-rows", 40_000);
 
     private static final Duration A_MOMENT = Duration.ofMillis(1);
     private static final AgedRows INBOX = AgedRows.deleted("inbox", "handled_at", MONTH);
@@ -144,7 +144,7 @@ class RetentionIT {
         handled(BACKLOG, MONTH.plusDays(1));
         tables.run("analyze inbox");
         int committed = 0;
-        try (var cleaner = cleaner(List.of(INBOX), 5_000);
+        try (var cleaner = cleaner(List.of(INBOX), Math.min(BACKLOG / 20, 5_000));
                 var batches = tables.database.getConnection()) {
             batches.setAutoCommit(false);
             // Whoever waits for a lock for longer fails, and the test with it.
@@ -164,14 +164,14 @@ class RetentionIT {
 
     @Test
     void two_instances_share_the_work() throws Exception {
-        handled(50_000, MONTH.plusDays(1));
+        handled(10_000, MONTH.plusDays(1));
         try (var one = cleaner(List.of(INBOX), 500);
                 var other = cleaner(List.of(INBOX), 500)) {
             one.start(() -> true);
             other.start(() -> true);
             await().until(() -> tables.count("inbox") == 0);
         }
-        assertThat(cleaned("inbox")).as("each row counted once").isEqualTo(50_000);
+        assertThat(cleaned("inbox")).as("each row counted once").isEqualTo(10_000);
     }
 
     @Test

@@ -17,6 +17,7 @@ public final class RuntimeTables implements AutoCloseable {
         database.setJdbcUrl(fresh.jdbcUrl());
         database.setUsername(fresh.user());
         database.setPassword(fresh.password());
+        database.setMinimumIdle(1);
         owners.setUrl(fresh.jdbcUrl());
         owners.setUser(fresh.owner());
         owners.setPassword(fresh.password());
