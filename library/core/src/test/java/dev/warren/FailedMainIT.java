@@ -7,7 +7,6 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
 import dev.warren.local.TestDatabase;
-import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class FailedMainIT {
 
     private Path run(String reaction) throws IOException {
         var tables = TestDatabase.fresh();
-        var command = Jvm.brief("-cp", System.getProperty("java.class.path"), Worker.class.getName());
+        var command = ChildJvm.command(Worker.class);
         command.addAll(List.of(tables.jdbcUrl(), tables.owner(), tables.password(), reaction));
         Path output = folder.resolve("output");
         program = new ProcessBuilder(command)

@@ -11,13 +11,13 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Orders.Charged;
 import dev.warren.Orders.Order;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,16 +50,12 @@ class LargeSagasIT {
                     replace(data::text, key, key || n)::json, progress, history
                 from warren_sagas, generate_series(1, 400) as n""");
         var pool = workshop.database;
-        var command = Jvm.brief(
-                "-Xmx60m",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LargeSagasIT.class.getName(),
+        var command = ChildJvm.command(LargeSagasIT.class, "-Xmx60m", "-XX:+ExitOnOutOfMemoryError");
+        command.addAll(List.of(
                 pool.getJdbcUrl(),
                 pool.getUsername(),
                 pool.getPassword(),
-                workshop.vhost.amqpUri().toString());
+                workshop.vhost.amqpUri().toString()));
         Path log = folder.resolve("log");
         var process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

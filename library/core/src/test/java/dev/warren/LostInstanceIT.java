@@ -13,7 +13,6 @@ import dev.warren.fixtures.LocalPgBouncer;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.system.Command;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.Retries;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -105,9 +104,8 @@ class LostInstanceIT {
     }
 
     private static Process startOtherInstance(Workshop workshop) throws Exception {
-        var command = Jvm.brief("-Xmx128m", "-cp", System.getProperty("java.class.path"));
-        command.addAll(List.of(
-                LostInstanceIT.class.getName(), workshop.database.getJdbcUrl(), workshop.database.getUsername()));
+        var command = ChildJvm.command(LostInstanceIT.class, "-Xmx128m");
+        command.addAll(List.of(workshop.database.getJdbcUrl(), workshop.database.getUsername()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("PASSWORD", workshop.database.getPassword());
         builder.environment().put("BROKER", workshop.vhost.amqpUri().toString());

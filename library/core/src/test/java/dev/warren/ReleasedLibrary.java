@@ -1,18 +1,13 @@
 package dev.warren;
 
 import dev.warren.local.TestDatabase;
-import dev.warren.local.internal.system.Jvm;
-import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The releases of this module, named after the format of their data. */
 enum ReleasedLibrary {
@@ -41,10 +36,7 @@ enum ReleasedLibrary {
     ProcessBuilder program(Class<?> main, String... arguments) throws URISyntaxException {
         var current = Path.of(
                 Warren.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).equals(current) ? jar() : entry)
-                .collect(Collectors.joining(File.pathSeparator));
-        var command = new ArrayList<>(Jvm.brief("-cp", classPath, main.getName()));
+        var command = ChildJvm.command(main, entry -> Path.of(entry).equals(current) ? jar() : entry);
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }

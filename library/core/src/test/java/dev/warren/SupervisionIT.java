@@ -13,7 +13,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import dev.warren.saga.SagaDefinition;
@@ -222,15 +221,12 @@ class SupervisionIT {
     @Test
     void a_service_works_as_before_after_a_handler_has_filled_the_heap(@TempDir Path folder) throws Exception {
         var pool = workshop.database;
-        var command = Jvm.brief(
-                "-Xmx48m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                SupervisionIT.class.getName(),
+        var command = ChildJvm.command(SupervisionIT.class, "-Xmx48m");
+        command.addAll(List.of(
                 pool.getJdbcUrl(),
                 pool.getUsername(),
                 pool.getPassword(),
-                workshop.vhost.amqpUri().toString());
+                workshop.vhost.amqpUri().toString()));
         Path log = folder.resolve("log");
         var process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -4,10 +4,10 @@ import static dev.warren.conformance.Shop.EXISTING_QUEUE;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.ChildJvm;
 import dev.warren.Warren;
 import dev.warren.conformance.Workload.Round;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,8 +67,7 @@ record Faults(DatabaseSetup database, BrokerSetup broker) {
     /** Kills another JVM when it has committed its last events, and still has retries and delayed events to do. */
     void kill(Application.Settings settings, Path folder) throws Exception {
         Path log = folder.resolve("killed.log");
-        var command = new ProcessBuilder(
-                Jvm.brief("-Xmx128m", "-cp", System.getProperty("java.class.path"), Application.class.getName()));
+        var command = new ProcessBuilder(ChildJvm.command(Application.class, "-Xmx128m"));
         command.environment().put("SETTINGS", new ObjectMapper().writeValueAsString(settings));
         importOrders(Round.DURING_FAULT);
         Process child =

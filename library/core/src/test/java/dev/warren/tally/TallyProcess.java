@@ -1,8 +1,8 @@
 package dev.warren.tally;
 
+import dev.warren.ChildJvm;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.tally.TallyService.Setup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,9 +41,8 @@ final class TallyProcess implements AutoCloseable {
     }
 
     static TallyProcess start(Infrastructure surroundings, String... options) {
-        var command = Jvm.brief("-Xmx128m");
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), TallyProcess.class.getName()));
+        var flags = Stream.concat(Stream.of("-Xmx128m"), Stream.of(options));
+        var command = ChildJvm.command(TallyProcess.class, flags.toArray(String[]::new));
         command.addAll(Stream.of(
                         surroundings.host(),
                         String.valueOf(surroundings.port()),

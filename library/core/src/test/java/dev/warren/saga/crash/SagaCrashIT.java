@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.ChildJvm;
 import dev.warren.Warren;
 import dev.warren.fixtures.TestSeed;
 import dev.warren.internal.support.FailPoint;
@@ -12,7 +13,6 @@ import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.messaging.database.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,17 +130,14 @@ class SagaCrashIT {
     private Instance start(FailPoint boundary) throws IOException {
         // An instance looks for deadlines only five times a second.
         int passes = 1 + random.nextInt(boundary.name().contains("DEADLINE") ? MOST_PASSES / 10 : MOST_PASSES);
-        var command = Jvm.brief(
-                "-Xmx128m",
-                "-Dwarren.fail-point=%s:%s".formatted(boundary, passes),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Agency.class.getName(),
+        var command =
+                ChildJvm.command(Agency.class, "-Xmx128m", "-Dwarren.fail-point=%s:%s".formatted(boundary, passes));
+        command.addAll(List.of(
                 vhost.amqpUri().toString(),
                 url(agencyDatabase),
                 url(participantsDatabase),
                 TIMEOUT.toString(),
-                String.valueOf(seed));
+                String.valueOf(seed)));
         Path output = Files.createDirectories(Path.of("target", "saga-crashes"))
                 .resolve("%s-%s.log".formatted(crashes + running.size(), boundary));
         var process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
