@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestVhost;
@@ -46,8 +47,8 @@ class OrderedIT {
     record Renamed(String account) {}
 
     private final TestVhost vhost = TestBroker.freshVhost();
-    private final DataSource accounts = TestDatabase.fresh().pool();
-    private final DataSource lines = TestDatabase.fresh().pool();
+    private final HikariDataSource accounts = Migrated.pool();
+    private final HikariDataSource lines = Migrated.pool();
     private final Set<Booked> failing = ConcurrentHashMap.newKeySet();
     private Warren bank;
     private Warren statements;
@@ -70,6 +71,8 @@ class OrderedIT {
         for (var service : List.of(bank, statements, second)) {
             service.close();
         }
+        accounts.close();
+        lines.close();
         vhost.close();
     }
 

@@ -36,7 +36,8 @@ class ReleasedLibraryDataIT {
                 create table shelf (item text); insert into shelf values ('pen'), ('ink')"""));
         runReleased(release, folder.resolve("output"), tables.jdbcUrl(), tables.owner(), tables.password(), broker);
 
-        try (var warren = ReleasedShop.shop(database, broker).start()) {
+        try (var pool = (AutoCloseable) database;
+                var warren = ReleasedShop.shop(database, broker).start()) {
             var letter = warren.deadLetters()
                     .list(Filter.PARKED, Optional.empty(), 10)
                     .getFirst();
