@@ -1,6 +1,9 @@
 package dev.warren.orders;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
 import dev.warren.events.Address;
 import dev.warren.events.AddressLookup;
@@ -174,14 +177,37 @@ public final class RunningOrderService extends TestInfrastructure {
 
     /** Says something as a neighbour does, about an order; with an id that was said before it says it again. */
     public void say(String type, String id, String order, byte[] body) {
-        String noun = type.substring(0, type.indexOf('.'));
+        publish(noun(type) + ".events", envelope(type, id, order), body);
+    }
+
+    /** Publishes events with empty data about unknown orders, and waits once for all their confirms. */
+    public void publishMany(String type, int count) throws Exception {
+        var broker = new ConnectionFactory();
+        broker.setUri(vhost().amqpUri());
+        try (var connection = broker.newConnection();
+                var channel = connection.createChannel()) {
+            channel.confirmSelect();
+            for (int i = 0; i < count; i++) {
+                var envelope = envelope(
+                        type, UUID.randomUUID().toString(), UUID.randomUUID().toString());
+                channel.basicPublish(noun(type) + ".events", type, envelope, "{}".getBytes(UTF_8));
+            }
+            channel.waitForConfirmsOrDie(Await.LIMIT.toMillis());
+        }
+    }
+
+    private static String noun(String type) {
+        return type.substring(0, type.indexOf('.'));
+    }
+
+    private static BasicProperties envelope(String type, String id, String order) {
         Map<String, Object> headers = Map.of(
                 "cloudEvents:specversion",
                 "1.0",
                 "cloudEvents:id",
                 id,
                 "cloudEvents:source",
-                "/" + noun + "-service",
+                "/" + noun(type) + "-service",
                 "cloudEvents:type",
                 type,
                 "cloudEvents:subject",
@@ -192,13 +218,12 @@ public final class RunningOrderService extends TestInfrastructure {
                 order,
                 "cloudEvents:sequence",
                 "1");
-        var properties = new BasicProperties.Builder()
+        return new BasicProperties.Builder()
                 .messageId(id)
                 .type(type)
                 .contentType("application/json")
                 .headers(headers)
                 .build();
-        publish(noun + ".events", properties, body);
     }
 
     /** Publishes an event about an order, as another service would. */

@@ -48,12 +48,10 @@ class EventPagesIT {
     }
 
     @Test
-    void pages_return_each_matching_event_once_although_most_entries_do_not_match() {
+    void pages_return_each_matching_event_once_although_most_entries_do_not_match() throws Exception {
         var expected =
                 new ArrayList<>(Stream.generate(() -> publish(SENT)).limit(5).toList());
-        for (int i = 0; i < 2_100; i++) {
-            publish("notification.failed.v1");
-        }
+        service.publishMany("notification.failed.v1", 2_100);
         service.publish(
                 "notification.events", new BasicProperties.Builder().type(SENT).build(), new byte[1]);
         expected.add(publish(SENT));

@@ -21,18 +21,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** The feed as its readers see it, with a window so small that many of them have to catch up. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 @Tag("slow")
 class EventsIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** For the tests that fill the journal with megabytes, which every later catch-up would read. */
+    private static final int LAST = Order.DEFAULT + 1;
+
     private static final String USER = "019b2f4e-6a10-7c3d-9f21-0b5e8d4c7a62";
 
     @AutoClose
@@ -200,6 +208,7 @@ class EventsIT {
     }
 
     @Test
+    @Order(LAST)
     void who_takes_nothing_is_sent_away_and_holds_up_nobody() throws Exception {
         String order = UUID.randomUUID().toString();
         double before = cutOffs("too_slow");
@@ -227,6 +236,7 @@ class EventsIT {
     }
 
     @Test
+    @Order(LAST + 1)
     void those_who_catch_up_slowly_let_others_catch_up() throws Exception {
         String order = UUID.randomUUID().toString();
         String first = say("notification.sent.v1", order);
