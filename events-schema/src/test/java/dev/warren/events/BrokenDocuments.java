@@ -25,7 +25,7 @@ final class BrokenDocuments {
 
     /**
      * @param path where reading it must say that the mistake is
-     * @param change what was done, for the name of the test
+     * @param change what was done, for the message of a failure
      */
     record BrokenDocument(EventType type, String path, String change, JsonNode document) {
         @Override
@@ -35,8 +35,8 @@ final class BrokenDocuments {
         }
     }
 
-    static Stream<BrokenDocument> all() {
-        return Golden.types().flatMap(type -> new BrokenDocuments(type).broken().stream());
+    static List<BrokenDocument> of(EventType type) {
+        return new BrokenDocuments(type).broken();
     }
 
     private List<BrokenDocument> broken() {

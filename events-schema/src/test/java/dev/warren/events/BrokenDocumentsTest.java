@@ -26,9 +26,14 @@ class BrokenDocumentsTest {
     private static final JsonMapper ESCAPING =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
+    /** There are thousands of documents, and running and reporting each as a test would cost more than checking it. */
     @ParameterizedTest
-    @MethodSource("dev.warren.events.BrokenDocuments#all")
-    void schema_and_record_refuse_it_alike(BrokenDocument broken) throws JsonProcessingException {
+    @MethodSource("dev.warren.events.Golden#types")
+    void schema_and_record_refuse_each_broken_document_alike(EventType type) {
+        assertThat(BrokenDocuments.of(type)).isNotEmpty().allSatisfy(BrokenDocumentsTest::refusedByBoth);
+    }
+
+    private static void refusedByBoth(BrokenDocument broken) throws JsonProcessingException {
         String json = ESCAPING.writeValueAsString(broken.document());
 
         assertThat(Schemas.errors(broken.type(), json)).isNotEmpty();
