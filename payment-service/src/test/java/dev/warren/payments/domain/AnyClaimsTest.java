@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.edge.caching.ExpectedVersion;
 import dev.warren.events.PaymentStep.Outcome;
 import dev.warren.fixtures.TestSeed;
+import dev.warren.fixtures.Workload;
 import dev.warren.messaging.Decision.Contradiction;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.payments.Fixtures;
@@ -49,7 +50,7 @@ class AnyClaimsTest {
     @Test
     void the_customer_gets_what_is_owed_and_never_more_than_was_paid() {
         long first = TestSeed.of(AnyClaimsTest.class, 0);
-        for (long seed = first; seed < first + 1_000; seed++) {
+        for (long seed = first; seed < first + Workload.size(300, 1_000); seed++) {
             try {
                 new AnyClaimsTest().live(new Random(seed));
             } catch (AssertionError e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.events.PaymentEvent;
 import dev.warren.fixtures.TestSeed;
+import dev.warren.fixtures.Workload;
 import dev.warren.messaging.Decision.Decided;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.payments.Fixtures;
@@ -38,7 +39,7 @@ class AnyRefundsTest {
     @Test
     void never_more_goes_back_than_was_taken_and_after_a_cancellation_all_of_it() {
         long first = TestSeed.of(AnyRefundsTest.class, 0);
-        for (long seed = first; seed < first + 2_000; seed++) {
+        for (long seed = first; seed < first + Workload.size(500, 2_000); seed++) {
             new AnyRefundsTest().live(seed);
         }
     }
