@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Event;
 import dev.warren.Warren;
+import dev.warren.fixtures.DatabaseTemplate;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -61,8 +64,12 @@ final class Depot implements AutoCloseable {
                     line -> line,
                     s -> s.call(SHIP, Each::item).timeout(ofMinutes(1)));
 
+    /** The update keeps a service from taking the age of the template for an outage. */
+    private static final DatabaseTemplate MIGRATED =
+            new DatabaseTemplate(Depot::migrate, "update publishing set last_at = now()");
+
     final TestVhost vhost = TestBroker.freshVhost();
-    final HikariDataSource database = (HikariDataSource) TestDatabase.fresh().pool();
+    final HikariDataSource database = (HikariDataSource) MIGRATED.copy().pool();
     final Set<String> packed = ConcurrentHashMap.newKeySet();
     final AtomicBoolean isRepaired = new AtomicBoolean();
     final AtomicBoolean isCarrierSilent = new AtomicBoolean();
@@ -104,6 +111,12 @@ final class Depot implements AutoCloseable {
 
         void sell(String order) throws SQLException {
             warren.transact(it -> warren.startSaga(it, SALE, new Sale(order, List.of("pen", "ink"))));
+        }
+    }
+
+    private static void migrate(TestDatabase template) throws SQLException {
+        try (var pool = (HikariDataSource) template.pool()) {
+            new Migrations(pool, new MigrationsConfiguration(null, null, false, false, false, null)).run();
         }
     }
 
