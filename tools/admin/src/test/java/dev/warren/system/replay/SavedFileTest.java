@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.fixtures.TestSeed;
+import dev.warren.fixtures.Workload;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.fixtures.Flow;
 import java.io.IOException;
@@ -180,7 +181,8 @@ class SavedFileTest {
         var random = new Random(TestSeed.of(SavedFileTest.class));
         byte[] flow = FLOW.getBytes(UTF_8);
         int refused = 0;
-        for (int i = 0; i < 3_000; i++) {
+        int files = Workload.size(500, 3_000);
+        for (int i = 0; i < files; i++) {
             byte[] damaged = flow.clone();
             for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
@@ -192,7 +194,7 @@ class SavedFileTest {
                 refused++;
             }
         }
-        assertThat(refused).isBetween(1, 2_999);
+        assertThat(refused).isBetween(1, files - 1);
     }
 
     private List<StoredMessage> told(byte[] saved) throws IOException {
