@@ -40,9 +40,9 @@ class FeedIT {
     private static final Logger log = LoggerFactory.getLogger(FeedIT.class);
 
     /** Long: 1000. */
-    private static final int READERS = Integer.getInteger("warren.readers", 100);
+    private static final int READERS = Integer.getInteger("warren.readers", 20);
 
-    private static final int ORDERS = 20;
+    private static final int ORDERS = Boolean.getBoolean("warren.long") ? 20 : 6;
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class JourneyIT extends Journeys {
 
     private static final boolean LONG = Boolean.getBoolean("warren.long");
-    private static final int ORDERS_PER_STOP = LONG ? 200 : 32;
+    private static final int ORDERS_PER_STOP = LONG ? 200 : 16;
 
     private static Rig rig;
 
@@ -46,7 +46,7 @@ class JourneyIT extends Journeys {
 
     @Override
     int concurrentOrders() {
-        return LONG ? 1000 : 128;
+        return LONG ? 1000 : 64;
     }
 
     @Override

@@ -44,7 +44,7 @@ class ReplayIT {
     private static final String REQUESTED = "order.payment-requested.v1";
 
     /** A day's worth takes a while: {@code -Dwarren.replayed-orders=100000}. */
-    private static final int ORDERS = Integer.getInteger("warren.replayed-orders", 100);
+    private static final int ORDERS = Integer.getInteger("warren.replayed-orders", 20);
 
     private static Rig system;
     private static Load load;

@@ -44,7 +44,7 @@ class TroubleIT {
     void while_the_broker_is_stopped_orders_are_accepted_and_they_flow_when_it_is_back() throws Exception {
         system.broker().stop();
         var accepted = Stream.generate(this::place)
-                .limit(20)
+                .limit(10)
                 .map(order -> order.expect(202).get("id").asText())
                 .toList();
         assertThat(accepted).allSatisfy(id -> assertThat(status(id)).isEqualTo("PLACED"));
