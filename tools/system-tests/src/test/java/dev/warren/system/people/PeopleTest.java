@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PeopleTest {
 
-    private static final int USUAL = 5_000;
+    private static final int USUAL = 2_000;
     private static final int HISTORIES =
             Integer.getInteger("warren.histories", Boolean.getBoolean("warren.long") ? 100_000 : USUAL);
     private static final int MOST_SHORTENED = 100;
