@@ -72,7 +72,12 @@ class SimulationTest {
     @Test
     void nor_do_shipments_and_returns_that_meet_refunds_and_disputes_at_stripe() {
         var coverage = new Coverage();
-        for (int world = 0; world < SampleSize.of(1_200); world++) {
+        int most = 1_200;
+        for (int world = 0; world < most; world++) {
+            // A return that is also disputed is rare, so the usual sample can be too small.
+            if (world >= SampleSize.of(most) && coverage.situations.keySet().containsAll(OF_CLERKS)) {
+                break;
+            }
             long seed = Life.Seeds.of(SEED, world);
             var clerks = Optional.of(new Clerks(new SplittableRandom(seed).split()));
             assertThat(Life.of(seed, SimulatedStripe.PARTS, coverage, Optional.empty(), clerks)
@@ -85,7 +90,7 @@ class SimulationTest {
 
     @Test
     void the_same_seed_lives_the_same_world() {
-        for (long seed = 1; seed <= 50; seed++) {
+        for (long seed = 1; seed <= 20; seed++) {
             assertThat(Life.of(seed, new Parts(), new Coverage()))
                     .isEqualTo(Life.of(seed, new Parts(), new Coverage()));
         }

@@ -22,7 +22,7 @@ class SmallScopeTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 1", "1, 2, 2", "2, 2, 2"})
     void nor_do_the_first_ways_with_crashes_and_duplicates(int orders, int crashes, int duplicates) {
-        assertThat(explore(orders, crashes, duplicates, SampleSize.of(1_000)).violations())
+        assertThat(explore(orders, crashes, duplicates, SampleSize.of(2_500)).violations())
                 .isEmpty();
     }
 
