@@ -18,8 +18,6 @@
         <test.classes>same_thread</test.classes>
         <!-- With many more, all other classes would race for their locks at once, whatever their @Order. -->
         <test.threads>8</test.threads>
-        <!-- Of its unit tests: the simulated world works for long, though not long enough for deep inlining. -->
-        <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
         <test.examples>false</test.examples>
     </properties>
 
@@ -153,6 +151,19 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Only the long simulations repay the optimizing compiler, and even they do not repay deep inlining. -->
+            <id>long-simulations</id>
+            <activation>
+                <property>
+                    <name>warren.long</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <test.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=700 -XX:Tier4InvocationThreshold=20000 -XX:Tier4CompileThreshold=60000</test.compiler>
+            </properties>
+        </profile>
         <profile>
             <!-- ChaosIT runs these two programs. The dependencies only make Maven build them first. -->
             <id>examples</id>
