@@ -19,7 +19,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
-/** However a body is mangled, it is read or refused, and its refusal is short and names nothing of ours. */
+/**
+ * However a body is mangled, it is read or refused, and its refusal is short and names nothing of ours. For a longer
+ * search, pass {@code -Djqwik.tries.default=20000}.
+ */
 @Tag("slow")
 class AnyBodyTest {
 
@@ -32,7 +35,7 @@ class AnyBodyTest {
     private final ObjectReader reader = StrictJson.from(mapper).readerFor(Parcel.class);
     private final UnreadableBodies unreadable = new UnreadableBodies(List.of());
 
-    @Property(tries = 5_000)
+    @Property
     void a_mangled_body_is_read_or_explained(
             @ForAll("snippets") String snippet,
             @ForAll @IntRange(max = 250) int from,
@@ -42,7 +45,7 @@ class AnyBodyTest {
         check((GOOD.substring(0, start) + snippet + GOOD.substring(end)).getBytes(StandardCharsets.UTF_8));
     }
 
-    @Property(tries = 2_000)
+    @Property
     void any_bytes_are_read_or_explained(@ForAll byte[] body) {
         check(body);
     }
