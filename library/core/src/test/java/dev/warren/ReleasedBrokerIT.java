@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -38,10 +40,18 @@ class ReleasedBrokerIT {
     /** Format 5 has these for the whole virtual host. Later formats have one policy for each queue. */
     private static final List<String> SHARED_POLICIES = List.of("requests", "events", "journal");
 
+    @AutoClose
+    private static ReleasedDepots released;
+
     private final TestVhost vhost = TestBroker.freshVhost();
     private final TestDatabase tables = TestDatabase.fresh();
     private final HikariDataSource database = (HikariDataSource) tables.pool();
     private BrokerSetup broker;
+
+    @BeforeAll
+    static void launch() throws Exception {
+        released = new ReleasedDepots();
+    }
 
     @BeforeEach
     void open() throws Exception {
@@ -76,13 +86,12 @@ class ReleasedBrokerIT {
     void its_queues_are_used_before_and_after_the_policies_are_replaced(ReleasedLibrary release, boolean imported)
             throws Exception {
         String uri = imported ? importDefinitionsOf(release) : vhost.amqpUri().toString();
-        Process released = ReleasedDepot.start(release, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+        released.start(release, tables, uri);
         try {
             awaitDone(1);
             boolean isRolling = release == ReleasedLibrary.LATEST;
             if (!isRolling) {
-                released.getOutputStream().close();
-                released.waitFor();
+                released.stop();
             }
             try (var warren = start(uri)) {
                 publish(warren, "before", 10);
@@ -107,8 +116,7 @@ class ReleasedBrokerIT {
                 await().until(() -> broker.get("queues", queue).path("policy").asText(), queue::equals);
             }
         } finally {
-            released.getOutputStream().close();
-            assertThat(released.waitFor()).isZero();
+            released.stop();
         }
     }
 
@@ -160,8 +168,7 @@ class ReleasedBrokerIT {
         String uri = vhost.amqpUri().toString();
         Warren warren = start(uri);
         assertThat(broker.names("queues")).doesNotContainAnyElementsOf(RETRY_QUEUES);
-        Process released =
-                ReleasedDepot.start(ReleasedLibrary.LATEST, tables.jdbcUrl(), tables.owner(), tables.password(), uri);
+        released.start(ReleasedLibrary.LATEST, tables, uri);
         try {
             try (warren) {
                 awaitDone(1);
@@ -172,14 +179,13 @@ class ReleasedBrokerIT {
             try (var again = start(uri)) {
                 publish(again, "forward", 20);
                 awaitFirstAttempts(41);
-                released.getOutputStream().close();
+                released.stop();
                 awaitDone(41);
             }
             assertThat(texts("select distinct count(*) from attempts group by name"))
                     .containsExactly("3");
         } finally {
-            released.getOutputStream().close();
-            assertThat(released.waitFor()).isZero();
+            released.stop();
         }
     }
 
@@ -188,7 +194,7 @@ class ReleasedBrokerIT {
     }
 
     private String importDefinitionsOf(ReleasedLibrary release) throws Exception {
-        String definitions = ReleasedDepot.definitions(release, vhost.name());
+        String definitions = released.definitions(release, vhost.name());
         broker.importDefinitions(definitions);
         assertThat(broker.names("policies"))
                 .containsAll(release == FORMAT_5 ? SHARED_POLICIES : List.of("depot.events"));

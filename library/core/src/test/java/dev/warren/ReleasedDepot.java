@@ -4,23 +4,17 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.Retries;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.requests.Request;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 import javax.sql.DataSource;
 
 /**
- * A service whose handler fails twice for each event. Its {@code main} runs on the released library, so this class uses
- * only what that had.
+ * A service whose handler fails twice for each event. It also runs on the released libraries, so this class uses only
+ * what those had.
  */
 final class ReleasedDepot {
     static final String TABLES = "create table attempts (name text, release text); create table done (name text)";
     static final Request<Crate, Crate> ECHO = new Request<>("depot.echo.v1", Crate.class, Crate.class);
-
-    private static final Map<ReleasedLibrary, String> DEFINITIONS = new EnumMap<>(ReleasedLibrary.class);
 
     @Event("depot.crate.v1")
     record Crate(String name) {}
@@ -47,41 +41,27 @@ final class ReleasedDepot {
                 .size();
     }
 
-    /** Returns the definitions that the released library generates. */
-    static synchronized String definitions(ReleasedLibrary release, String vhost) throws Exception {
-        if (!DEFINITIONS.containsKey(release)) {
-            DEFINITIONS.put(
-                    release, new String(start(release).getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        }
-        return DEFINITIONS.get(release).replace("VHOST", vhost);
+    static String definitions(String vhost) {
+        return depot(new HikariDataSource(), "released").definitions(vhost);
     }
 
-    static Process start(ReleasedLibrary release, String... arguments) throws Exception {
-        return release.program(ReleasedDepot.class, arguments)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .redirectOutput(arguments.length == 0 ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.DISCARD)
-                .start();
-    }
-
-    /** Prints the definitions, or with a database and a broker, publishes an event and runs until its input ends. */
-    public static void main(String[] arguments) throws IOException, SQLException, InterruptedException {
+    /** Starts the service, and publishes an event. Closing the result stops the service. */
+    static AutoCloseable start(String jdbcUrl, String user, String password, String broker) throws Exception {
         var database = new HikariDataSource();
-        if (arguments.length == 0) {
-            System.out.print(depot(database, "released").definitions("VHOST"));
-            return;
-        }
-        database.setJdbcUrl(arguments[0]);
-        database.setUsername(arguments[1]);
-        database.setPassword(arguments[2]);
+        database.setJdbcUrl(jdbcUrl);
+        database.setUsername(user);
+        database.setPassword(password);
         database.setMinimumIdle(0);
-        try (database;
-                var warren = depot(database, "released").broker(arguments[3]).start()) {
-            warren.awaitBroker(Duration.ofMinutes(2));
-            Sql.transact(database, transaction -> {
-                warren.publish(transaction, new Crate("released"));
-                return true;
-            });
-            System.in.readAllBytes();
-        }
+        var warren = depot(database, "released").broker(broker).start();
+        warren.awaitBroker(Duration.ofMinutes(2));
+        Sql.transact(database, transaction -> {
+            warren.publish(transaction, new Crate("released"));
+            return true;
+        });
+        return () -> {
+            try (database) {
+                warren.close();
+            }
+        };
     }
 }
