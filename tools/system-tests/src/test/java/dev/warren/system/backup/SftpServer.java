@@ -30,7 +30,7 @@ record SftpServer(Path folder, int port, Process process) implements AutoCloseab
             if [ -e HANGS ] || rm HANGS_ONCE 2>/dev/null; then
               cat >/dev/null
             elif [ -e SLOW ]; then
-              "$1" | perl -e 'while ($n = sysread STDIN, $_, 32768) { syswrite STDOUT, $_; select $x, $x, $x, $n / 6e5 }'
+              "$1" | perl -e 'while ($n = sysread STDIN, $_, 32768) { syswrite STDOUT, $_; select $x, $x, $x, $n / 4.5e5 }'
             else
               exec "$1"
             fi

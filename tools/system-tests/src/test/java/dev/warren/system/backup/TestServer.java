@@ -6,6 +6,7 @@ import dev.warren.fixtures.TestTool;
 import dev.warren.local.Await;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,12 @@ record TestServer(Server server) {
         }
         run("initdb", options.toArray(String[]::new));
         start();
-        cluster().sql("create database orders strategy file_copy", "create role service login");
+        // One database less makes each backup and restore a quarter smaller.
+        cluster()
+                .sql(
+                        "alter database template1 is_template false",
+                        "alter database template1 rename to orders",
+                        "create role service login");
         cluster().sqlIn("orders", "create table orders (id text)");
     }
 
@@ -94,8 +100,8 @@ record TestServer(Server server) {
     }
 
     void awaitUnsentFiles(int most) {
-        String unsent = "select count(*) from pg_ls_archive_statusdir() where name like '%.ready'";
-        assertThat(Await.until(Await.LIMIT, () -> Integer.parseInt(cluster().sql(unsent)) <= most))
+        File status = cluster().data().resolve("pg_wal/archive_status").toFile();
+        assertThat(Await.until(Await.LIMIT, () -> status.list((_, name) -> name.endsWith(".ready")).length <= most))
                 .isTrue();
     }
 
