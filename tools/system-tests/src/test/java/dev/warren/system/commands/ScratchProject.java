@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -34,7 +33,7 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
     private static final String SHORT_LIVED =
             String.join(" ", Jvm.SHORT_LIVED) + " -XX:CompileThresholdScaling=2 -XX:-AutoCreateSharedArchive";
 
-    private final Path folder = Path.of(System.getProperty("java.io.tmpdir"), "warren-project-" + UUID.randomUUID());
+    private final Path folder = TestFolders.create("project");
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
@@ -42,7 +41,6 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
                 .as("the usual ports are free")
                 .allMatch(Ports::isFree);
         assumeThat(RabbitInstallation.find()).isPresent();
-        Files.createDirectory(folder);
         for (String entry : LINKED) {
             Files.createSymbolicLink(
                     folder.resolve(entry),

@@ -21,11 +21,14 @@ final class Script {
                 "-Dwarren.home=" + project,
                 "-Dwarren.no-aot-cache=true",
                 "-Dlogback.configurationFile=launcher-logback.xml");
-        command.addAll(StartupArchive.flags(TOOLS, "tests", true));
+        // The archive holds the classes of the command that writes it, and up loads the most.
+        command.addAll(StartupArchive.flags(TOOLS, "tests", arguments[0].equals("up")));
         command.addAll(List.of("-jar", TOOLS.built().toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().keySet().removeIf(name -> name.startsWith("WARREN_"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("WARREN_") && !name.equals("WARREN_TEST_ERL_ARGS"));
         return builder;
     }
 }

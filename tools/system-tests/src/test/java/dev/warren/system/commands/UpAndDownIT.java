@@ -31,7 +31,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,15 +48,18 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real broker, database and mail sink with stand-ins for the services, in a project folder of their own. */
 @NeedsNoSystem
 @Order(Order.DEFAULT)
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpAndDownIT {
     private static final List<Integer> PORTS = List.of(5672, 15672, 8080, 8081, 8082, 8083, 8084, 1025, 8025);
 
@@ -104,7 +109,9 @@ class UpAndDownIT {
         Files.deleteIfExists(project.resolve("tools"));
     }
 
+    /** It comes first, so that a complete start writes the CDS archive of all later commands. */
     @Test
+    @Order(1)
     void comes_up_heals_and_goes_down_as_often_as_asked() throws Exception {
         earlyStart("start");
         long startedEarly = RabbitNode.attach(project.resolve(".warren/broker"))
@@ -159,6 +166,7 @@ class UpAndDownIT {
         takesSomebodyElseAlong(broker);
         appliesSettingsAndNewCode();
         aBrokenServiceStopsNoOther();
+        takesAServiceBackFromAnIdeForADebugger();
         assertThat(warren(Map.of(), "up", "--fresh"))
                 .satisfies(says("STILL_RUNNING"))
                 .extracting(Run::exitCode)
@@ -210,9 +218,24 @@ class UpAndDownIT {
         assertThat(warren(Map.of("INFO_TEAM", "b", "STUB_FAILS", "user-service"), "up"))
                 .satisfies(says("Not stored: INFO_TEAM."));
         assertThat(warren(Map.of("INFO_TEAM", "a"), "up")).satisfies(says("Restarting stock to apply INFO_TEAM."));
+    }
+
+    private void takesAServiceBackFromAnIdeForADebugger() throws Exception {
+        Path options = project.resolve(".warren/ide/user-service.args");
+        succeeded(warren(Map.of(), "restart", "user-service", "--ide"));
+        assertThat(options).exists();
 
         Run debugged = warren(Map.of(), "restart", "user-service", "--debug");
-        assertThat(debugged.output().lines().toList().getLast()).startsWith("A debugger can attach to user-service at");
+
+        succeeded(debugged);
+        String notice = debugged.output().lines().toList().getLast();
+        assertThat(notice).startsWith("A debugger can attach to user-service at 127.0.0.1:");
+        assertThat(options).doesNotExist();
+        byte[] handshake = "JDWP-Handshake".getBytes(StandardCharsets.US_ASCII);
+        try (var debugger = new Socket("127.0.0.1", Integer.parseInt(notice.substring(notice.lastIndexOf(':') + 1)))) {
+            debugger.getOutputStream().write(handshake);
+            assertThat(debugger.getInputStream().readNBytes(handshake.length)).isEqualTo(handshake);
+        }
     }
 
     private void aPlainUpStartsTheSameShop() throws Exception {

@@ -8,9 +8,9 @@ import dev.warren.fixtures.BuiltJar;
 import dev.warren.internal.support.Participant;
 import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.system.Command;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.system.kubernetes.Operators.PostgresCluster;
 import dev.warren.system.kubernetes.Operators.RabbitmqCluster;
+import dev.warren.system.launcher.BriefService;
 import dev.warren.system.rig.NeedsNoSystem;
 import dev.warren.system.topology.SystemTopology;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -264,10 +264,10 @@ class KubernetesIT {
         var environment = new HashMap<>(
                 environment(pod("user-service").getInitContainers().getFirst()));
         database.settings().forEach((setting, value) -> environment.put(Settings.variable(setting), value));
-        Path jar = new BuiltJar(PROJECT, programs, "user-service").copied();
+        var program = new BuiltJar(PROJECT, programs, "user-service");
 
-        String java = Jvm.JAVA;
-        var migrated = new Command(List.of(java, "-jar", jar.toString()), environment).run();
+        var migrated =
+                new Command(BriefService.java(program, "-jar", program.copied().toString()), environment).run();
 
         assertThat(migrated.succeeded()).as(migrated.tail()).isTrue();
         try (var connection = DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.fixtures.BuiltJar;
 import dev.warren.fixtures.MailSink;
 import dev.warren.local.internal.servers.RabbitNode;
 import dev.warren.local.internal.servers.TestNodes;
 import dev.warren.local.internal.system.Folders;
-import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.management.ManagementApi;
 import dev.warren.system.http.Edge;
@@ -40,30 +40,39 @@ public final class WarmShop implements AutoCloseable {
 
     public WarmShop() throws IOException {
         Folders.delete(FOLDER);
-        // The other test classes include beans and migrations, which a service must not find.
-        String main = RestartingService.class.getName().replace('.', '/') + ".class";
-        Files.createDirectories(FOLDER.resolve(main).getParent());
-        try (var code = getClass().getClassLoader().getResourceAsStream(main)) {
-            Files.copy(code, FOLDER.resolve(main));
-        }
+        Files.createDirectories(FOLDER);
         for (Service service : Service.ALL) {
             jvms.put(service, launch(service));
         }
     }
 
     private static Process launch(Service service) throws IOException {
-        try (var jar =
-                new JarFile(new Home(Path.of("../..")).program(service).built().toFile())) {
-            List<String> command = Jvm.brief(
-                    "-Xmx256m",
-                    "--enable-native-access=ALL-UNNAMED",
+        BuiltJar program = new Home(Path.of("../..").toAbsolutePath().normalize()).program(service);
+        try (var jar = new JarFile(program.built().toFile())) {
+            List<String> command = BriefService.java(
+                    program,
                     "-cp",
-                    jar.getName() + File.pathSeparator + FOLDER,
+                    jar.getName() + File.pathSeparator + mainClassBeside(program),
                     RestartingService.class.getName(),
                     jar.getManifest().getMainAttributes().getValue("Main-Class"),
                     variablesFile(service).toString());
             return ProcessLauncher.of(command).start(log(service));
         }
+    }
+
+    /**
+     * Returns a folder with only that class, because the other test classes include beans and migrations. The JVM accepts
+     * the service's CDS archive only if the whole class path lies in the folder of the jar.
+     */
+    private static Path mainClassBeside(BuiltJar program) throws IOException {
+        Path classes = program.target().resolve("warm-shop");
+        String main = RestartingService.class.getName().replace('.', '/') + ".class";
+        Folders.delete(classes);
+        Files.createDirectories(classes.resolve(main).getParent());
+        try (var code = WarmShop.class.getClassLoader().getResourceAsStream(main)) {
+            Files.copy(code, classes.resolve(main));
+        }
+        return classes;
     }
 
     /**
