@@ -51,8 +51,9 @@ class FixtureCommandIT {
                         .map(FlowEvent::toString)
                         .toList());
 
-        Process process =
-                fixture(List.of("--service", "user-service", "unknown-user", changed.toString(), missing.toString()));
+        Process process = fixture(
+                List.of("--service", "user-service", "unknown-user", changed.toString(), missing.toString()),
+                "WARREN_TEST_(AMQP_.*|DATA)");
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(output)
@@ -90,18 +91,20 @@ class FixtureCommandIT {
             files.add(Files.writeString(file, byCustomer ? ofCustomer : text).toString());
         }
 
-        Process process = fixture(files);
+        // The other test shows that the command can start a database.
+        Process process = fixture(files, "WARREN_TEST_(AMQP_.*|DATA|POSTGRES)");
 
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("Every service published the recorded events.");
         assertThat(process.waitFor()).isZero();
     }
 
-    private static Process fixture(List<String> arguments) throws IOException {
+    /** @param inherited matches the variables by which the command shares the servers of the tests */
+    private static Process fixture(List<String> arguments, String inherited) throws IOException {
         ProcessBuilder command = Script.warren(
                 PROJECT, Stream.concat(Stream.of("fixture"), arguments.stream()).toArray(String[]::new));
         System.getenv().forEach((name, value) -> {
-            if (name.startsWith("WARREN_TEST_AMQP_")) {
+            if (name.matches(inherited)) {
                 command.environment().put(name, value);
             }
         });

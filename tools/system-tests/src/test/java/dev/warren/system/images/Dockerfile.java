@@ -3,6 +3,7 @@ package dev.warren.system.images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.internal.system.Command;
+import dev.warren.local.internal.system.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
 /** Follows a Dockerfile's instructions in folders of this machine. An instruction that it cannot follow fails the test. */
 record Dockerfile(String text, BuildContext context, Path folder) {
 
+    /** The start script's early compilation only costs time in a program that exits soon. */
+    private static final String SHORT_LIVED =
+            String.join(" ", Jvm.SHORT_LIVED) + " -XX:CompileThresholdScaling=2 -Xmx256m";
+
     /** A stage's files, laid out below {@code root}. */
     record Image(Path root, Path workingFolder, Map<String, String> environment, List<String> entryPoint) {
 
@@ -26,7 +31,7 @@ record Dockerfile(String text, BuildContext context, Path folder) {
                     .directory(workingFolder.toFile())
                     .redirectErrorStream(true);
             process.environment().put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
-            process.environment().put("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -Xmx256m");
+            process.environment().put("_JAVA_OPTIONS", SHORT_LIVED);
             process.environment().putAll(environment);
             process.environment().putAll(variables);
             return process;
