@@ -18,21 +18,15 @@ import org.junit.jupiter.api.Test;
 /**
  * Generated sagas end correctly on a real broker and database. {@code -Dwarren.long=true} runs 1,000 definitions, in
  * which every pair of features must meet. {@code -Dwarren.seed} chooses the definitions and the participants' behaviour,
- * but not the timing. {@code -Dwarren.family-size} sets how many sagas share their keys in the usual run.
+ * but not the timing.
  */
 @Tag("slow")
 class GeneratedSagasIT {
 
     private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
 
-    /**
-     * More sagas than the two instances have connections together. The work of a round grows with the square of a
-     * family's size.
-     */
-    private static final int LARGE_FAMILY = Integer.getInteger("warren.family-size", 11);
-
-    private static final List<Integer> FAMILY_SIZES =
-            IS_LONG ? Collections.nCopies(25, 2) : List.of(LARGE_FAMILY, 2, 2);
+    /** The work of a round grows with the square of a family's size. */
+    private static final List<Integer> FAMILY_SIZES = IS_LONG ? Collections.nCopies(25, 2) : List.of(20, 2, 2);
 
     private static final int ROUNDS = Integer.getInteger("warren.rounds", IS_LONG ? 20 : 1);
     private static final int ROUNDS_AT_ONCE = 5;
