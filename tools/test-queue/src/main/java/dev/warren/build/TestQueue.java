@@ -103,7 +103,7 @@ final class TestQueue implements Builder {
         }
     }
 
-    /** Kotlin's compiler runs inside Maven, where it can fail with an internal error while other modules are built. */
+    /** Kotlin's compiler shares Maven's JVM, and has failed without a message beside the builds of other modules. */
     private void compileKotlinTests(ProjectBuildList modules, MavenSession session, ReactorContext reactor) {
         for (ProjectSegment module : modules) {
             if (module.getProject().getPlugin("org.jetbrains.kotlin:kotlin-maven-plugin") != null
