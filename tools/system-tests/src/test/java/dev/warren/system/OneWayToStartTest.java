@@ -24,7 +24,6 @@ import dev.warren.system.launcher.ProcessLauncher;
             "dev.warren.system.rig",
             "dev.warren.system.bench",
             "dev.warren.system.chaos",
-            "dev.warren.system.crash",
             "dev.warren.system.timings"
         },
         importOptions = DoNotIncludeTests.class)

@@ -1,19 +1,19 @@
 package dev.warren.system.chaos;
 
+import dev.warren.fixtures.TestTool;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.admin.WritingCommand;
-import dev.warren.system.chaos.Schedule.Plan;
-import dev.warren.system.chaos.handlers.HandlerChaos;
+import dev.warren.system.chaos.handlers.HandlerWorkload;
+import dev.warren.system.chaos.handlers.Vhost;
+import dev.warren.system.chaos.runner.FaultRunner;
+import dev.warren.system.chaos.runner.RunFolder;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.rig.Broker;
+import dev.warren.system.rig.IsolatedServers;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import dev.warren.system.shop.AddedServiceReader;
-import dev.warren.system.simulation.Situation;
-import dev.warren.system.text.Progress;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 public final class ChaosCommand extends WritingCommand {
     private static final int FAULTS_PER_MINUTE = 6;
     private static final int WARM_UP = 20;
-    private static final Duration CALM = Duration.ofSeconds(10);
+    private static final Duration IDLE = Duration.ofSeconds(10);
 
     @Option(names = "--orders", description = "Number of orders to place (default: 2000; 100000 with --long).")
     private @Nullable Integer orders;
@@ -71,43 +71,41 @@ public final class ChaosCommand extends WritingCommand {
     private boolean handlers;
 
     @Override
-    public Integer call() throws IOException, SQLException, InterruptedException {
-        if (handlers) {
-            requireNoOptionsForOrders();
-            return HandlerChaos.run(seed(seed), Home.here(), out()) ? 0 : 1;
+    public Integer call() throws Exception {
+        return handlers ? runHandlers(seed(seed), Home.here()) : runShop(plan(), Home.here());
+    }
+
+    private int runShop(Plan plan, Home home) throws Exception {
+        var added = AddedServiceReader.in(with);
+        try (var folder = RunFolder.announced(home.local().resolve("chaos/" + plan.seed()), plan.seed(), home, out());
+                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), plan.environment(), added)
+                        .withStripe(stripe));
+                var shop = new ShopWorkload(plan, rig, folder)) {
+            return new FaultRunner<>(shop, folder, out())
+                    .run(plan.schedule(), shop::report)
+                    .exitCode();
         }
-        Plan plan = plan();
-        var guests = AddedServiceReader.in(with);
-        Home home = Home.here();
-        var folder = RunFolder.emptied(home.local().resolve("chaos").resolve(Long.toString(plan.seed())));
-        folder.write(plan);
-        PrintWriter out = out();
-        out.printf(
-                "Injecting %s faults while placing %s orders over %s s. Logs and results are written to %s%n",
-                plan.schedule().size(),
-                plan.orders(),
-                plan.lasts().toSeconds(),
-                home.project().relativize(folder.path()));
-        Outcome outcome;
-        ChaosRun run;
-        try (var bar = Progress.of("chaos", plan.orders()).build();
-                var rig = rig(new Site(home.project(), folder.rig(), home.programs(), ChaosRun.ENVIRONMENT, guests)
-                        .withStripe(stripe))) {
-            bar.setExtraMessage("starting");
-            run = new ChaosRun(plan, rig.start(), folder, bar);
-            outcome = run.run();
+    }
+
+    private int runHandlers(long chosenSeed, Home home) throws Exception {
+        requireNoOptionsForOrders();
+        if (TestTool.PGBOUNCER.find().isEmpty()) {
+            throw new LocalException("PGBOUNCER_NOT_INSTALLED", "--handlers " + TestTool.PGBOUNCER.howToGet());
         }
-        folder.write(outcome);
-        new Report(outcome).timeline().forEach(out::println);
-        if (stripe) {
-            out.println(run.refunds());
+        Path path = home.local().resolve("chaos/handlers-" + chosenSeed);
+        HandlerWorkload.killAbandoned(path, home.programs());
+        try (var folder = RunFolder.announced(path, chosenSeed, home, out());
+                var servers = IsolatedServers.in(folder.rig(), home.programs(), List.of())) {
+            // Only the broker is needed, because the workload starts its own primary and standbys.
+            Broker broker = servers.broker();
+            broker.start();
+            var vhost = new Vhost("127.0.0.1", broker.port(), broker.vhost(), broker.admin());
+            var workload = new HandlerWorkload(chosenSeed, false, folder.path(), home.programs(), vhost);
+            servers.beforeClose(workload::close);
+            return new FaultRunner<>(workload, folder, out())
+                    .run(workload.schedule(), workload::report)
+                    .exitCode();
         }
-        out.println(Situation.line(run.situations()) + ", held back from shipping " + run.held());
-        out.println(run.export());
-        outcome.violations().forEach(out::println);
-        out.println("report: " + home.project().relativize(folder.report()));
-        out.println(outcome);
-        return outcome.violations().isEmpty() ? 0 : 1;
     }
 
     private void requireNoOptionsForOrders() {
@@ -126,13 +124,10 @@ public final class ChaosCommand extends WritingCommand {
 
     private Plan plan() {
         int forMinutes = atLeast(1, "--minutes", Objects.requireNonNullElse(minutes, isLong ? 90 : 5));
-        return Plan.of(
-                seed(seed),
-                atLeast(WARM_UP + 1, "--orders", Objects.requireNonNullElse(orders, isLong ? 100_000 : 2_000)),
-                WARM_UP,
-                Duration.ofMinutes(forMinutes),
-                forMinutes * FAULTS_PER_MINUTE,
-                isLong ? Kind.Menu.LONG : Kind.Menu.USUAL,
-                CALM);
+        int count = atLeast(WARM_UP + 1, "--orders", Objects.requireNonNullElse(orders, isLong ? 100_000 : 2_000));
+        long chosenSeed = seed(seed);
+        var kinds = (isLong ? Kind.Scope.LONG : Kind.Scope.USUAL).kinds();
+        var faults = Schedule.of(chosenSeed, kinds, forMinutes * FAULTS_PER_MINUTE);
+        return Plan.chaos(chosenSeed, faults, count, WARM_UP, Duration.ofMinutes(forMinutes), IDLE);
     }
 }

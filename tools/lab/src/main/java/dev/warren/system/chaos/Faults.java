@@ -5,6 +5,8 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.stripe.StripeGate.Luck;
 import dev.warren.system.chaos.Schedule.Planned;
+import dev.warren.system.chaos.runner.CrashFaults;
+import dev.warren.system.chaos.runner.Fault;
 import dev.warren.system.check.Evidence.Instances.Pause;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.check.collect.Interference;
@@ -36,10 +38,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Injects and reverts each kind of fault, and records the effects that the checker must expect. Not thread-safe. */
+/** Creates the faults of the shop, and records the effects that the checker must expect. Only crashes may be concurrent. */
 final class Faults {
 
-    /** How far a clock is put wrong: longer than any time-out of the runtime, shorter than an order's deadline. */
+    /** Longer than any timeout of the runtime, and shorter than an order's deadline. */
     static final Duration CLOCK_OFFSET = Duration.ofSeconds(30);
 
     private static final Duration DELAY = Duration.ofMillis(30);
@@ -48,22 +50,25 @@ final class Faults {
     private static final Duration SEEN = Duration.ofSeconds(30);
 
     private final Rig rig;
+    private final Plan plan;
     private final Broker broker;
     private final Database database;
     private final Random random;
     private final MessageFaults messages;
+    private final CrashFaults crashes = new CrashFaults();
     private final List<Traffic.Poison> poison = new ArrayList<>();
     private final List<Pause> pauses = new ArrayList<>();
 
-    Faults(Rig rig, long seed) {
+    Faults(Rig rig, Plan plan) {
         this.rig = rig;
+        this.plan = plan;
         broker = rig.broker();
         database = rig.database();
-        random = new Random(seed);
+        random = new Random(plan.seed());
         messages = new MessageFaults(broker, poison::add, random);
     }
 
-    /** @param unrecorded how many mails may have been taken by the server and forgotten by the sender */
+    /** @param unrecorded how many emails the mail server may have accepted without the sender recording it */
     Interference interference(int unrecorded) {
         MailGate gate = rig.mailGate();
         return new Interference(poison, gate.refused(), gate.hangUps() + unrecorded, pauses);
@@ -78,6 +83,7 @@ final class Faults {
             case SERVICE_FROZEN, SERVICE_FROZEN_LONG -> frozen(rig.service(target));
             case CLOCK_AHEAD -> clockOff(rig.service(target), CLOCK_OFFSET);
             case CLOCK_BEHIND -> clockOff(rig.service(target), CLOCK_OFFSET.negated());
+            case CRASH -> crash(Crash.parse(target), plan.endsSequence(planned));
             case ROLLING_RESTART -> Fault.once(() -> rig.services().forEach(Faults::restart));
             case BROKER_KILLED -> new Fault(broker::kill, broker::start);
             case BROKER_RESTARTED -> new Fault(broker::stop, broker::start);
@@ -110,7 +116,7 @@ final class Faults {
             case CONFIRM_SWALLOWED -> problem(toBroker(target), Disruption.swallowedReply(Reply.CONFIRMED));
             case COMMIT_REPLY_LOST -> problem(toDatabase(target), Disruption.lostReply(Reply.COMMITTED));
             case COMMIT_REPLY_SWALLOWED -> problem(toDatabase(target), Disruption.swallowedReply(Reply.COMMITTED));
-            case DUPLICATES -> messages.again(target);
+            case DUPLICATES -> messages.duplicated(target);
             case REORDERING -> messages.shuffled(target);
             case POISON -> messages.poison(target);
             case PROVIDER_FAILING ->
@@ -131,6 +137,10 @@ final class Faults {
             case MAIL_DROPPED -> mail(Mood.HANGING_UP);
             case MAIL_SLOW -> mail(Mood.SLOW);
         };
+    }
+
+    private Fault crash(Crash crash, boolean isLast) {
+        return crashes.of(rig.service(crash.service()), crash.point(), crash.nth(), isLast);
     }
 
     private TcpProxy toBroker(String service) {
@@ -176,9 +186,9 @@ final class Faults {
                 () -> restart(service));
     }
 
-    /** While another one watches: it has to be suspected, to be gone, and to be back. */
+    /** Records when another service's registry shows it as suspect, as gone, and as up again. */
     private Fault frozen(ServiceProcess service) {
-        Edge witness = rig.services().stream()
+        Edge observer = rig.services().stream()
                 .filter(other -> !other.name().equals(service.name()))
                 .findFirst()
                 .orElseThrow()
@@ -189,22 +199,22 @@ final class Faults {
         return new Fault(
                 () -> {
                     service.pause();
-                    Thread.startVirtualThread(() -> suspect.complete(seen(service, "SUSPECT", witness)));
-                    Thread.startVirtualThread(() -> gone.complete(seen(service, "GONE", witness)));
+                    Thread.startVirtualThread(() -> suspect.complete(seen(service, "SUSPECT", observer)));
+                    Thread.startVirtualThread(() -> gone.complete(seen(service, "GONE", observer)));
                 },
                 () -> {
                     service.resume();
                     Instant resumed = Instant.now();
-                    Instant returned = seen(service, "UP", witness);
+                    Instant returned = seen(service, "UP", observer);
                     pauses.add(new Pause(
                             service.instance(), paused, suspect.getNow(null), gone.getNow(null), resumed, returned));
                 });
     }
 
-    /** When it is shown so; null if that is not within half a minute. */
-    private static @Nullable Instant seen(ServiceProcess service, String state, Edge witness) {
+    /** Returns when the registry first showed this state, or null if it did not within half a minute. */
+    private static @Nullable Instant seen(ServiceProcess service, String state, Edge observer) {
         boolean isSeen = Await.until(SEEN, () -> {
-            Map<String, String> known = witness.known();
+            Map<String, String> known = observer.known();
             return !known.isEmpty()
                     && known.getOrDefault(service.instance(), "GONE").equals(state);
         });
@@ -256,17 +266,18 @@ final class Faults {
     }
 
     /**
-     * @param switches of the simulated provider that are on, as an operator turns them; all others are off
-     * @param lucks of requests to Stripe, in turn
+     * @param switches the switches of the simulated provider to turn on; all others are turned off
+     * @param outcomes what happens to the requests to Stripe, in rotation
      */
-    private Fault provider(Map<String, Object> switches, Luck... lucks) {
+    private Fault provider(Map<String, Object> switches, Luck... outcomes) {
         if (rig.paysWithStripe()) {
             var turn = new AtomicInteger();
-            return new Fault(() -> rig.stripe().luck(request -> lucks[turn.getAndIncrement() % lucks.length]), () -> {
-                rig.stripe().luck(request -> Luck.NONE);
-                // A partial refund keeps its key, so the shop would not become idle for a day.
-                rig.stripe().expireFailedRefunds();
-            });
+            return new Fault(
+                    () -> rig.stripe().luck(request -> outcomes[turn.getAndIncrement() % outcomes.length]), () -> {
+                        rig.stripe().luck(request -> Luck.NONE);
+                        // A partial refund keeps its key, so the shop would not become idle for a day.
+                        rig.stripe().expireFailedRefunds();
+                    });
         }
         return new Fault(() -> turn(switches), () -> turn(Map.of()));
     }

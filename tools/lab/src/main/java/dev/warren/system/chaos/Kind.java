@@ -7,117 +7,119 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What can go wrong: all kinds of faults, with what they may hit, how long they last and which runs have them. */
+/** The kinds of the shop's faults, with their targets, their durations and the runs that include them. */
 enum Kind {
-    SERVICE_KILLED("kill -9 of a service", Menu.SHORT, Target.SERVICES, 0, 2, 11),
-    SERVICES_KILLED("kill -9 of several services at once", Menu.SHORT, Target.GROUPS, 0, 3, 13),
-    SERVICE_FROZEN("a service is suspended and resumed", Menu.SHORT, Target.SERVICES, 3, 6, 5),
+    SERVICE_KILLED("kill -9 of a service", Scope.SHORT, Target.SERVICES, 0, 2, 11),
+    SERVICES_KILLED("kill -9 of several services at once", Scope.SHORT, Target.GROUPS, 0, 3, 13),
+    SERVICE_FROZEN("a service is suspended and resumed", Scope.SHORT, Target.SERVICES, 3, 6, 5),
     SERVICE_FROZEN_LONG(
             "a service is suspended for longer than the broker's heartbeat timeout",
-            Menu.USUAL,
+            Scope.USUAL,
             Target.SERVICES,
             14,
             18,
             6),
-    SERVICE_RESTARTED("a service is restarted", Menu.USUAL, Target.SERVICES, 0, 2, 12),
-    ROLLING_RESTART("all services are restarted, one after the other", Menu.USUAL, Target.ALL, 0, 1, 28),
-    CLOCK_AHEAD("a service's clock is 30 s ahead", Menu.LONG, Target.SERVICES, 5, 10, 24),
-    CLOCK_BEHIND("a service's clock is 30 s behind", Menu.LONG, Target.SERVICES, 5, 10, 24),
+    SERVICE_RESTARTED("a service is restarted", Scope.USUAL, Target.SERVICES, 0, 2, 12),
+    ROLLING_RESTART("all services are restarted, one after the other", Scope.USUAL, Target.ALL, 0, 1, 28),
+    CLOCK_AHEAD("a service's clock is 30 s ahead", Scope.LONG, Target.SERVICES, 5, 10, 24),
+    CLOCK_BEHIND("a service's clock is 30 s behind", Scope.LONG, Target.SERVICES, 5, 10, 24),
+    /** Its target is a {@link Crash}. */
+    CRASH("a service halts at a fail point", Scope.CRASH_MATRIX, List.of(), 0, 0, 0),
 
-    BROKER_KILLED("kill -9 of the broker", Menu.USUAL, Target.BROKER, 0, 3, 18),
-    BROKER_RESTARTED("the broker is restarted", Menu.USUAL, Target.BROKER, 0, 3, 20),
-    BROKER_FROZEN("the broker is suspended and resumed", Menu.USUAL, Target.BROKER, 3, 8, 6),
+    BROKER_KILLED("kill -9 of the broker", Scope.USUAL, Target.BROKER, 0, 3, 18),
+    BROKER_RESTARTED("the broker is restarted", Scope.USUAL, Target.BROKER, 0, 3, 20),
+    BROKER_FROZEN("the broker is suspended and resumed", Scope.USUAL, Target.BROKER, 3, 8, 6),
     CONNECTIONS_CLOSED(
-            "all broker connections are closed through RabbitMQ's management API", Menu.SHORT, Target.BROKER, 0, 1, 5),
-    MEMORY_ALARM("a broker memory alarm is triggered, which blocks publishers", Menu.SHORT, Target.BROKER, 2, 6, 5),
-    DISK_ALARM("a broker disk alarm is triggered, which blocks publishers", Menu.USUAL, Target.BROKER, 2, 6, 5),
+            "all broker connections are closed through RabbitMQ's management API", Scope.SHORT, Target.BROKER, 0, 1, 5),
+    MEMORY_ALARM("a broker memory alarm is triggered, which blocks publishers", Scope.SHORT, Target.BROKER, 2, 6, 5),
+    DISK_ALARM("a broker disk alarm is triggered, which blocks publishers", Scope.USUAL, Target.BROKER, 2, 6, 5),
     PASSWORD_CHANGED(
-            "a service's password is changed and its connections are closed", Menu.USUAL, Target.SERVICES, 2, 6, 8),
+            "a service's password is changed and its connections are closed", Scope.USUAL, Target.SERVICES, 2, 6, 8),
     BINDING_DELETED(
             "a binding is deleted, and the missed events are replayed from the journal",
-            Menu.USUAL,
+            Scope.USUAL,
             Target.SERVICES,
             1,
             3,
             6),
 
-    DATABASE_STOPPED("PostgreSQL stops immediately", Menu.USUAL, Target.DATABASE, 0, 4, 8),
-    DATABASE_KILLED("kill -9 of PostgreSQL", Menu.SHORT, Target.DATABASE, 0, 3, 8),
-    BACKENDS_TERMINATED("a service's database sessions are terminated", Menu.SHORT, Target.SERVICES, 0, 1, 5),
-    TABLE_LOCKED("a database table is locked", Menu.SHORT, Target.TABLES, 3, 6, 5),
-    TABLE_LOCKED_LONG("a table is locked for longer than the statement timeout", Menu.LONG, Target.TABLES, 20, 20, 5),
+    DATABASE_STOPPED("PostgreSQL stops immediately", Scope.USUAL, Target.DATABASE, 0, 4, 8),
+    DATABASE_KILLED("kill -9 of PostgreSQL", Scope.SHORT, Target.DATABASE, 0, 3, 8),
+    BACKENDS_TERMINATED("a service's database sessions are terminated", Scope.SHORT, Target.SERVICES, 0, 1, 5),
+    TABLE_LOCKED("a database table is locked", Scope.SHORT, Target.TABLES, 3, 6, 5),
+    TABLE_LOCKED_LONG("a table is locked for longer than the statement timeout", Scope.LONG, Target.TABLES, 20, 20, 5),
 
-    BROKER_SLOW("slow and jittery network to the broker", Menu.SHORT, Target.SERVICES, 2, 6, 5),
-    DATABASE_SLOW("slow and jittery network to the database", Menu.USUAL, Target.SERVICES, 2, 6, 5),
-    BROKER_CUT("the broker is unreachable", Menu.USUAL, Target.SERVICES, 5, 10, 8),
-    DATABASE_CUT("the database is unreachable", Menu.USUAL, Target.SERVICES, 5, 10, 5),
-    BROKER_CUT_LONG("the broker is unreachable for a long time", Menu.LONG, Target.SERVICES, 30, 60, 5),
-    BROKER_RESET("connections to the broker are reset", Menu.SHORT, Target.SERVICES, 0, 1, 5),
-    DATABASE_RESET("connections to the database are reset", Menu.USUAL, Target.SERVICES, 0, 1, 5),
-    BROKER_MUTE("half-open connection: data from the broker is dropped", Menu.USUAL, Target.SERVICES, 2, 4, 10),
-    BROKER_DEAF("half-open connection: data to the broker is dropped", Menu.LONG, Target.SERVICES, 2, 4, 10),
-    DATABASE_MUTE("half-open connection: data from the database is dropped", Menu.USUAL, Target.SERVICES, 2, 4, 38),
-    CONFIRM_LOST("connections break just before a publisher confirm arrives", Menu.SHORT, Target.SERVICES, 1, 3, 5),
-    CONFIRM_SWALLOWED("a publisher confirm never arrives", Menu.LONG, Target.SERVICES, 1, 3, 10),
+    BROKER_SLOW("slow and jittery network to the broker", Scope.SHORT, Target.SERVICES, 2, 6, 5),
+    DATABASE_SLOW("slow and jittery network to the database", Scope.USUAL, Target.SERVICES, 2, 6, 5),
+    BROKER_CUT("the broker is unreachable", Scope.USUAL, Target.SERVICES, 5, 10, 8),
+    DATABASE_CUT("the database is unreachable", Scope.USUAL, Target.SERVICES, 5, 10, 5),
+    BROKER_CUT_LONG("the broker is unreachable for a long time", Scope.LONG, Target.SERVICES, 30, 60, 5),
+    BROKER_RESET("connections to the broker are reset", Scope.SHORT, Target.SERVICES, 0, 1, 5),
+    DATABASE_RESET("connections to the database are reset", Scope.USUAL, Target.SERVICES, 0, 1, 5),
+    BROKER_MUTE("half-open connection: data from the broker is dropped", Scope.USUAL, Target.SERVICES, 2, 4, 10),
+    BROKER_DEAF("half-open connection: data to the broker is dropped", Scope.LONG, Target.SERVICES, 2, 4, 10),
+    DATABASE_MUTE("half-open connection: data from the database is dropped", Scope.USUAL, Target.SERVICES, 2, 4, 38),
+    CONFIRM_LOST("connections break just before a publisher confirm arrives", Scope.SHORT, Target.SERVICES, 1, 3, 5),
+    CONFIRM_SWALLOWED("a publisher confirm never arrives", Scope.LONG, Target.SERVICES, 1, 3, 10),
     COMMIT_REPLY_LOST(
-            "connections break just before the reply to COMMIT arrives", Menu.SHORT, Target.SERVICES, 1, 3, 5),
-    COMMIT_REPLY_SWALLOWED("the reply to COMMIT never arrives", Menu.LONG, Target.SERVICES, 1, 2, 38),
+            "connections break just before the reply to COMMIT arrives", Scope.SHORT, Target.SERVICES, 1, 3, 5),
+    COMMIT_REPLY_SWALLOWED("the reply to COMMIT never arrives", Scope.LONG, Target.SERVICES, 1, 2, 38),
 
-    DUPLICATES("events are delivered again, two to ten times", Menu.SHORT, Target.SERVICES, 0, 1, 5),
-    REORDERING("events are delivered out of order", Menu.USUAL, Target.SERVICES, 0, 1, 5),
-    POISON("an invalid message is published", Menu.SHORT, Target.POISONS, 0, 1, 5),
+    DUPLICATES("events are delivered again, two to ten times", Scope.SHORT, Target.SERVICES, 0, 1, 5),
+    REORDERING("events are delivered out of order", Scope.USUAL, Target.SERVICES, 0, 1, 5),
+    POISON("an invalid message is published", Scope.SHORT, Target.POISONS, 0, 1, 5),
 
-    PROVIDER_FAILING("the payment provider fails about half of its calls", Menu.SHORT, Target.PROVIDER, 2, 6, 5),
-    PROVIDER_SLOW("the payment provider is slow", Menu.USUAL, Target.PROVIDER, 2, 6, 5),
-    PROVIDER_OUT("the payment provider is unavailable", Menu.USUAL, Target.PROVIDER, 3, 10, 5),
-    PROVIDER_DECLINING("the payment provider declines many payments", Menu.LONG, Target.PROVIDER, 2, 6, 5),
+    PROVIDER_FAILING("the payment provider fails about half of its calls", Scope.SHORT, Target.PROVIDER, 2, 6, 5),
+    PROVIDER_SLOW("the payment provider is slow", Scope.USUAL, Target.PROVIDER, 2, 6, 5),
+    PROVIDER_OUT("the payment provider is unavailable", Scope.USUAL, Target.PROVIDER, 3, 10, 5),
+    PROVIDER_DECLINING("the payment provider declines many payments", Scope.LONG, Target.PROVIDER, 2, 6, 5),
 
-    MAIL_BUSY("the mail server rejects email temporarily (451)", Menu.SHORT, Target.MAIL, 2, 6, 5),
-    MAIL_REFUSING("the mail server rejects email permanently (554)", Menu.USUAL, Target.MAIL, 1, 3, 5),
+    MAIL_BUSY("the mail server rejects email temporarily (451)", Scope.SHORT, Target.MAIL, 2, 6, 5),
+    MAIL_REFUSING("the mail server rejects email permanently (554)", Scope.USUAL, Target.MAIL, 1, 3, 5),
     MAIL_DROPPED(
-            "the mail server accepts an email but disconnects before it replies", Menu.USUAL, Target.MAIL, 1, 2, 5),
-    MAIL_SLOW("the mail server is slow", Menu.USUAL, Target.MAIL, 2, 6, 5);
+            "the mail server accepts an email but disconnects before it replies", Scope.USUAL, Target.MAIL, 1, 2, 5),
+    MAIL_SLOW("the mail server is slow", Scope.USUAL, Target.MAIL, 2, 6, 5);
 
-    /** Which runs have a fault: every menu has all of the shorter ones. */
-    enum Menu {
+    /** The shortest run that includes a kind. Longer runs include it too. */
+    enum Scope {
         SHORT,
         USUAL,
-        LONG;
+        LONG,
+        /** For the kind that no random schedule includes. */
+        CRASH_MATRIX;
 
         List<Kind> kinds() {
             return Stream.of(Kind.values())
-                    .filter(kind -> kind.menu.compareTo(this) <= 0)
+                    .filter(kind -> kind.scope.compareTo(this) <= 0)
                     .toList();
         }
     }
 
-    /** For people. */
-    final String words;
+    final String description;
 
-    private final Menu menu;
-    /** What it may hit. */
+    private final Scope scope;
     final List<String> targets;
 
-    final int leastSeconds;
-    final int mostSeconds;
+    final int minSeconds;
+    final int maxSeconds;
 
-    /** How long it takes after the last of it until everything is as before, as it should be: no other fault begins meanwhile. */
-    final int repairSeconds;
+    /** How long the shop may take to recover after the fault is reverted. No other fault begins meanwhile. */
+    final int recoverySeconds;
 
-    Kind(String words, Menu menu, List<String> targets, int leastSeconds, int mostSeconds, int repairSeconds) {
-        this.words = words;
-        this.menu = menu;
+    Kind(String description, Scope scope, List<String> targets, int minSeconds, int maxSeconds, int recoverySeconds) {
+        this.description = description;
+        this.scope = scope;
         this.targets = targets;
-        this.leastSeconds = leastSeconds;
-        this.mostSeconds = mostSeconds;
-        this.repairSeconds = repairSeconds;
+        this.minSeconds = minSeconds;
+        this.maxSeconds = maxSeconds;
+        this.recoverySeconds = recoverySeconds;
     }
 
-    /** Kinds with a promised time of recovery: no run is without them. */
+    /** The kinds with a recovery target, which every run includes. */
     static final List<Kind> MEASURED = List.of(SERVICE_KILLED, BROKER_KILLED, DATABASE_KILLED);
 
-    /** After which a sender of mails may have forgotten what it knew of those that were just taken. */
-    private static final Set<Kind> FORGETFUL = EnumSet.of(
+    /** The kinds that can keep a sender from recording an email that the mail server has accepted. */
+    private static final Set<Kind> INTERRUPT_SENDER = EnumSet.of(
             SERVICE_KILLED,
             SERVICES_KILLED,
             SERVICE_FROZEN,
@@ -126,6 +128,7 @@ enum Kind {
             ROLLING_RESTART,
             CLOCK_AHEAD,
             CLOCK_BEHIND,
+            CRASH,
             DATABASE_STOPPED,
             DATABASE_KILLED,
             DATABASE_CUT,
@@ -139,15 +142,15 @@ enum Kind {
             COMMIT_REPLY_SWALLOWED,
             MAIL_SLOW);
 
-    boolean isForgetful() {
-        return FORGETFUL.contains(this);
+    boolean interruptsSender() {
+        return INTERRUPT_SENDER.contains(this);
     }
 
     boolean isClock() {
         return this == CLOCK_AHEAD || this == CLOCK_BEHIND;
     }
 
-    /** What faults can hit, by name. */
+    /** The names of the targets. */
     static final class Target {
 
         static final List<String> SERVICES =
@@ -162,7 +165,7 @@ enum Kind {
         static final List<String> ALL = List.of("all services");
         static final List<String> BROKER = List.of("broker");
         static final List<String> DATABASE = List.of("database");
-        /** The service whose database it is in, and the table. */
+        /** A service and one of its tables. */
         static final List<String> TABLES = SERVICES.stream()
                 .flatMap(service -> Stream.of(service + "/inbox", service + "/outbox"))
                 .toList();

@@ -6,6 +6,7 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.internal.support.Participant;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
+import dev.warren.system.chaos.runner.Fault;
 import dev.warren.system.check.Traffic;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.Replay;
@@ -17,6 +18,7 @@ import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** What can happen to messages. The administrator does it, who may write to every queue. */
+/** The faults of messages and bindings. They use the administrator, who may write to every queue. */
 record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random random) {
     private static final Duration RECENT = Duration.ofSeconds(20);
     private static final Duration CONFIRM = Duration.ofSeconds(10);
@@ -48,8 +50,8 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
         };
     }
 
-    /** Recent events come again, in any order. */
-    Fault again(String service) {
+    /** Publishes copies of recent events, in a random order. */
+    Fault duplicated(String service) {
         Participant consumer = participant(service);
         return Fault.once(work(channel -> {
             List<StoredMessage> events = consumed(consumer, Instant.now().minus(RECENT));
@@ -64,7 +66,7 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
         }));
     }
 
-    /** What waits in the queue is taken out and put back shuffled; a copy is in the queue before the original is gone. */
+    /** Shuffles the waiting messages. Each copy is confirmed before its original is acknowledged. */
     Fault shuffled(String service) {
         Participant consumer = participant(service);
         return Fault.once(work(channel -> {
@@ -101,11 +103,12 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
         return Fault.once(work(channel -> {
             var bad = poison.create(consumer, random);
             poisoned.accept(new Traffic.Poison(consumer.name(), bad.properties().getMessageId()));
-            channel.basicPublish("", consumer.queue(), true, bad.properties(), bad.body());
+            channel.basicPublish(
+                    "", consumer.queue(), true, bad.properties(), bad.body().getBytes(StandardCharsets.UTF_8));
         }));
     }
 
-    /** Its service has to bind it again by itself; what was missed an operator sends again from the journal. */
+    /** Deletes a binding, which the service must restore. The missed events are then replayed from the journal. */
     Fault unbound(String service) {
         Participant consumer = participant(service);
         List<Participant.Binding> kept = consumer.bindings().stream()

@@ -3,81 +3,44 @@ package dev.warren.system.chaos;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.support.Participant;
 import dev.warren.system.tour.Damage;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** What can be wrong with a message. */
 enum Poison {
-    MALFORMED_JSON {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(properties(consumedType(consumer, random), id(random), random), bytes("{\"orderId\": "));
-        }
-    },
-    AGAINST_SCHEMA {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(properties(consumedType(consumer, random), id(random), random), bytes("{\"orderId\": 7}"));
-        }
-    },
-    UNKNOWN_TYPE {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(properties("order.forgotten.v1", id(random), random), bytes("{}"));
-        }
-    },
-    UNKNOWN_VERSION {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(
-                    properties(consumedType(consumer, random).replace(".v1", ".v9"), id(random), random), bytes("{}"));
-        }
-    },
-    MISSING_HEADERS {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(new BasicProperties(), bytes("{}"));
-        }
-    },
-    FORGED_HEADERS {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            var honest = properties(consumedType(consumer, random), id(random), random);
-            return new Bad(honest.builder().messageId(id(random)).build(), bytes("{}"));
-        }
-    },
-    HUGE_BODY {
-        @Override
-        Bad create(Participant consumer, RandomGenerator random) {
-            return new Bad(
-                    properties(consumedType(consumer, random), id(random), random), bytes("{\"" + "a".repeat(1 << 20)));
-        }
-    };
+    MALFORMED_JSON,
+    AGAINST_SCHEMA,
+    UNKNOWN_TYPE,
+    UNKNOWN_VERSION,
+    MISSING_HEADERS,
+    FORGED_HEADERS,
+    HUGE_BODY;
 
     /** A message as it is published. */
-    record Bad(BasicProperties properties, byte[] body) {}
+    record Bad(BasicProperties properties, String body) {}
 
-    /** One such message that is right in everything else. */
-    abstract Bad create(Participant consumer, RandomGenerator random);
-
-    private static String consumedType(Participant consumer, RandomGenerator random) {
-        List<String> types = new ArrayList<>(new TreeSet<>(consumer.consumes()));
-        return types.get(random.nextInt(types.size()));
+    /** Returns a message that has this defect and no other. */
+    Bad create(Participant consumer, RandomGenerator random) {
+        List<String> types = consumer.consumes().stream().sorted().toList();
+        String type = types.get(random.nextInt(types.size()));
+        return switch (this) {
+            case MALFORMED_JSON -> new Bad(properties(type, random), "{\"orderId\": ");
+            case AGAINST_SCHEMA -> new Bad(properties(type, random), "{\"orderId\": 7}");
+            case UNKNOWN_TYPE -> new Bad(properties("order.forgotten.v1", random), "{}");
+            case UNKNOWN_VERSION -> new Bad(properties(type.replace(".v1", ".v9"), random), "{}");
+            case MISSING_HEADERS -> new Bad(new BasicProperties(), "{}");
+            case FORGED_HEADERS ->
+                new Bad(properties(type, random).builder().messageId(id(random)).build(), "{}");
+            case HUGE_BODY -> new Bad(properties(type, random), "{\"" + "a".repeat(1 << 20));
+        };
     }
 
-    private static BasicProperties properties(String type, String id, RandomGenerator random) {
-        return Damage.properties("/chaos", type, id, id(random));
+    private static BasicProperties properties(String type, RandomGenerator random) {
+        return Damage.properties("/chaos", type, id(random), id(random));
     }
 
     private static String id(RandomGenerator random) {
         return new UUID(random.nextLong(), random.nextLong()).toString();
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,20 +1,23 @@
 package dev.warren.system.chaos;
 
-import dev.warren.system.chaos.Outcome.Done.Recovered;
-import dev.warren.system.chaos.Outcome.Sampler.Sample;
+import static dev.warren.system.chaos.runner.FaultRunner.seconds;
+
+import dev.warren.system.chaos.Sampler.Sample;
+import dev.warren.system.chaos.Schedule.Planned;
+import dev.warren.system.chaos.runner.FaultRunner.Applied;
+import dev.warren.system.chaos.runner.FaultRunner.Result;
 import java.awt.Color;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.knowm.xchart.AnnotationLine;
@@ -25,32 +28,57 @@ import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/** A run as a page, with the plot in it, and as lines of text. */
-final class Report {
+/**
+ * The result of {@code ./warren chaos}, as a page with a plot and as lines of text.
+ *
+ * @param accepted the number of accepted orders
+ */
+record Report(Plan plan, Result<Planned> result, List<Sample> samples, int accepted) {
 
-    private final Outcome outcome;
-    private final List<Recovered> faults;
+    private static final String LINE = "%3s  %8s  %-22s %-38s %8s  %s";
+    private static final String ROW = "<tr><td class=n>%s<td class=n>%s<td>%s<td>%s<td class=n>%s<td class=n>%s";
 
-    Report(Outcome outcome) {
-        this.outcome = outcome;
-        this.faults = outcome.recoveries();
+    String summary() {
+        long kinds = result.faults().stream()
+                .map(it -> it.planned().kind())
+                .distinct()
+                .count();
+        return "orders %s, faults %s of %s kinds, violations %s, seed %s"
+                .formatted(
+                        accepted,
+                        result.faults().size(),
+                        kinds,
+                        result.violations().size(),
+                        plan.seed());
     }
 
-    /** A line for each fault, and the promised figures. */
-    Stream<String> timeline() {
-        String header = "%3s  %8s  %-22s %-38s %8s  %s"
-                .formatted("#", "start", "injected fault", "target", "duration", "recovery time");
-        Stream<String> rows = faults.stream()
-                .map(it -> String.format(
-                        Locale.ROOT,
-                        "%3s  %6.1f s  %-22s %-38s %6.1f s  %s",
-                        it.fault().planned().number(),
-                        seconds(it.fault().begun()),
-                        it.fault().planned().kind(),
-                        it.fault().planned().target(),
-                        seconds(it.fault().took()),
-                        recovered(it)));
-        return Stream.concat(Stream.concat(Stream.of(header), rows), figures());
+    /** Returns a line for each fault, and for each recovery target. */
+    List<String> timeline() {
+        var header = Stream.of(LINE.formatted("#", "start", "injected fault", "target", "duration", "recovery time"));
+        return Stream.of(header, rows(LINE, Kind::name), figures())
+                .flatMap(it -> it)
+                .toList();
+    }
+
+    private Stream<String> rows(String format, Function<Kind, String> name) {
+        return result.faults().stream()
+                .map(it -> format.formatted(
+                        it.planned().number(),
+                        seconds(it.begun()),
+                        name.apply(it.planned().kind()),
+                        it.planned().target(),
+                        seconds(it.took()),
+                        recovery(it)
+                                .map(time -> time.isZero() ? "no drop in throughput" : seconds(time))
+                                .orElse("no recovery seen before the next fault")));
+    }
+
+    private Optional<Duration> recovery(Applied<Planned> fault) {
+        int next = result.faults().indexOf(fault) + 1;
+        Duration until = next < result.faults().size()
+                ? result.faults().get(next).begun()
+                : samples.getLast().at();
+        return Recovery.of(samples, 1e9 / plan.load().interval().toNanos(), fault.begun(), until);
     }
 
     private Stream<String> figures() {
@@ -60,29 +88,19 @@ final class Report {
                 figure("PostgreSQL was killed", 30, Kind.DATABASE_KILLED));
     }
 
-    private String figure(String what, int promisedSeconds, Kind kind) {
-        var seen = faults.stream()
-                .filter(it -> it.fault().planned().kind() == kind)
+    private String figure(String what, int targetSeconds, Kind kind) {
+        var injected = result.faults().stream()
+                .filter(it -> it.planned().kind() == kind)
                 .toList();
-        Optional<Duration> longest =
-                seen.stream().flatMap(it -> it.recovered().stream()).max(Comparator.naturalOrder());
+        var measured = injected.stream().flatMap(it -> recovery(it).stream()).toList();
+        String longest = measured.isEmpty() ? "not measured" : seconds(Collections.max(measured));
         return "longest recovery after %s: %s (target: %s s; faults injected: %s, measured: %s)"
-                .formatted(
-                        what,
-                        longest.map(it -> String.format(Locale.ROOT, "%.1f s", seconds(it)))
-                                .orElse("not measured"),
-                        promisedSeconds,
-                        seen.size(),
-                        seen.stream().filter(it -> it.recovered().isPresent()).count());
+                .formatted(what, longest, targetSeconds, injected.size(), measured.size());
     }
 
-    void write(Path file) throws IOException {
-        Files.writeString(file, html(Plot.svg(outcome)));
-    }
-
-    private String html(String plot) {
-        String rows = faults.stream().map(Report::row).collect(Collectors.joining("\n"));
-        String violations = outcome.violations().stream()
+    String html() {
+        String rows = rows(ROW, kind -> escaped(kind.description)).collect(Collectors.joining("\n"));
+        String violations = result.violations().stream()
                 .map(violation -> "<li>" + escaped(violation))
                 .collect(Collectors.joining("\n", "<ul>", "</ul>"));
         return """
@@ -107,38 +125,14 @@ final class Report {
                 %s
                 </table></html>
                 """.formatted(
-                        outcome.plan().seed(),
-                        escaped(outcome.toString()),
-                        outcome.plan().orders(),
-                        outcome.plan().seed(),
-                        plot,
-                        outcome.violations().isEmpty() ? "<p>None.</p>" : violations,
+                        plan.seed(),
+                        escaped(summary()),
+                        plan.load().orders(),
+                        plan.seed(),
+                        Plot.svg(samples, result.faults()),
+                        result.violations().isEmpty() ? "<p>None.</p>" : violations,
                         figures().map(figure -> "<li>" + escaped(figure)).collect(Collectors.joining()),
                         rows);
-    }
-
-    private static String row(Recovered it) {
-        Schedule.Planned planned = it.fault().planned();
-        return String.format(
-                Locale.ROOT,
-                "<tr><td class=n>%s<td class=n>%.1f s<td>%s<td>%s<td class=n>%.1f s<td class=n>%s",
-                planned.number(),
-                seconds(it.fault().begun()),
-                escaped(planned.kind().words),
-                escaped(planned.target()),
-                seconds(it.fault().took()),
-                recovered(it));
-    }
-
-    private static String recovered(Recovered it) {
-        return it.recovered()
-                .map(time ->
-                        time.isZero() ? "no drop in throughput" : String.format(Locale.ROOT, "%.1f s", seconds(time)))
-                .orElse("no recovery seen before the next fault");
-    }
-
-    private static double seconds(Duration duration) {
-        return duration.toMillis() / 1e3;
     }
 
     private static String escaped(String text) {
@@ -153,7 +147,7 @@ final class Report {
 
         private Plot() {}
 
-        static String svg(Outcome outcome) throws IOException {
+        static String svg(List<Sample> samples, List<Applied<Planned>> faults) {
             XYChart chart = new XYChartBuilder()
                     .width(WIDTH)
                     .height(HEIGHT)
@@ -163,26 +157,26 @@ final class Report {
             chart.getStyler().setYAxisMin(0d);
             chart.getStyler().setLegendPosition(LegendPosition.OutsideS).setChartBackgroundColor(Color.WHITE);
             double top = Math.max(
-                    series(chart, "accepted", outcome.samples(), Sample::accepted),
-                    series(chart, "confirmed or cancelled", outcome.samples(), Sample::ended));
-            for (Outcome.Done fault : outcome.faults()) {
-                double at = seconds(fault.begun());
+                    series(chart, "accepted", samples, Sample::accepted),
+                    series(chart, "confirmed or cancelled", samples, Sample::ended));
+            for (Applied<Planned> fault : faults) {
+                double at = fault.begun().toMillis() / 1e3;
                 chart.addAnnotation(new AnnotationLine(at, true, false));
                 chart.addAnnotation(
                         new AnnotationText(Integer.toString(fault.planned().number()), at, top * 1.02, false));
             }
             var svg = new ByteArrayOutputStream();
-            ChartEncoder.saveChart(chart, svg, "svg");
+            try {
+                ChartEncoder.saveChart(chart, svg, "svg");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
             String text = svg.toString(StandardCharsets.UTF_8);
             return text.substring(text.indexOf("<svg"));
         }
 
-        private interface Count {
-            long of(Sample sample);
-        }
-
         /** Returns the highest value. */
-        private static double series(XYChart chart, String name, List<Sample> samples, Count count) {
+        private static double series(XYChart chart, String name, List<Sample> samples, ToLongFunction<Sample> count) {
             var at = new ArrayList<Double>();
             var rate = new ArrayList<Double>();
             int from = 0;
@@ -190,9 +184,9 @@ final class Report {
                 while (to.at().minus(samples.get(from).at()).compareTo(SMOOTHED_OVER) > 0) {
                     from++;
                 }
-                double over = seconds(to.at().minus(samples.get(from).at()));
-                at.add(seconds(to.at()));
-                rate.add(over == 0 ? 0 : (count.of(to) - count.of(samples.get(from))) / over);
+                double over = to.at().minus(samples.get(from).at()).toMillis() / 1e3;
+                at.add(to.at().toMillis() / 1e3);
+                rate.add(over == 0 ? 0 : (count.applyAsLong(to) - count.applyAsLong(samples.get(from))) / over);
             }
             chart.addSeries(name, at, rate).setMarker(SeriesMarkers.NONE);
             return Collections.max(rate);

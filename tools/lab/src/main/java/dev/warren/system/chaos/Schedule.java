@@ -1,5 +1,7 @@
 package dev.warren.system.chaos;
 
+import static dev.warren.system.chaos.runner.FaultRunner.seconds;
+
 import dev.warren.system.chaos.Kind.Target;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -7,16 +9,21 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 
-/** When what goes wrong: a pure function of the seed. */
+/** Chooses random faults of the shop and their times, as a pure function of the seed. */
 final class Schedule {
     private static final int JITTER_MILLIS = 1000;
 
+    /** One for each connection to the mail server. */
+    private static final int MAILS_IN_FLIGHT = 8;
+
+    /** A service that starts with a backlog may send emails faster than it records them. */
+    private static final int MAILS_IN_FLIGHT_AFTER_START = 64;
+
     private Schedule() {}
 
-    /** Faults one after the other, each with time to recover from it. Every kind comes before any comes again. */
+    /** Returns faults in sequence, each with time to recover from it. No kind is repeated before all have occurred. */
     static List<Planned> of(long seed, List<Kind> kinds, int count) {
         var random = new Random(seed);
         Deque<Kind> deck = new ArrayDeque<>();
@@ -30,18 +37,18 @@ final class Schedule {
             String target = kind.targets.get(random.nextInt(kind.targets.size()));
             Duration at = next.plusMillis(random.nextInt(JITTER_MILLIS));
             planned.add(new Planned(planned.size() + 1, at, kind, target, lasting(kind, random)));
-            next = at.plus(planned.getLast().lasts()).plusSeconds(kind.repairSeconds);
+            next = at.plus(planned.getLast().lasts()).plusSeconds(kind.recoverySeconds);
         }
         return planned;
     }
 
-    /** When the last fault is over and recovered from. */
+    /** Returns when the shop should have recovered from the last fault. */
     static Duration end(List<Planned> planned) {
         Planned last = planned.getLast();
-        return last.at().plus(last.lasts()).plusSeconds(last.kind().repairSeconds);
+        return last.at().plus(last.lasts()).plusSeconds(last.kind().recoverySeconds);
     }
 
-    /** What is measured is among the first ones, which a short run sees. */
+    /** Puts the kinds with a recovery target among the first ones, so that a short run has them too. */
     private static List<Kind> shuffled(List<Kind> kinds, int count, Random random) {
         var all = new ArrayList<>(kinds);
         Collections.shuffle(all, random);
@@ -53,11 +60,11 @@ final class Schedule {
     }
 
     private static Duration lasting(Kind kind, Random random) {
-        return Duration.ofMillis(random.nextLong(kind.leastSeconds * 1000L, kind.mostSeconds * 1000L + 1));
+        return Duration.ofMillis(random.nextLong(kind.minSeconds * 1000L, kind.maxSeconds * 1000L + 1));
     }
 
     /**
-     * A fault as the schedule has it.
+     * An entry of the schedule.
      *
      * @param number from 1
      * @param at from the start of the load
@@ -65,42 +72,20 @@ final class Schedule {
      */
     record Planned(int number, Duration at, Kind kind, String target, Duration lasts) {
 
-        /** Whether a mail may come twice because of it: the server took it, and its sender did not get to write that down. */
-        boolean mayRepeatMails() {
-            return kind.isForgetful()
-                    && (target.contains("notification-service")
-                            || List.of(Target.ALL, Target.DATABASE, Target.MAIL).contains(List.of(target)));
+        /** Returns how many accepted emails notification-service may fail to record because of it, and send again. */
+        int maxRepeatedMails() {
+            boolean hitsSender = target.contains("notification-service")
+                    || List.of(Target.ALL, Target.DATABASE, Target.MAIL).contains(List.of(target));
+            if (!hitsSender || !kind.interruptsSender()) {
+                return 0;
+            }
+            return kind == Kind.CRASH ? MAILS_IN_FLIGHT_AFTER_START : MAILS_IN_FLIGHT;
         }
 
         @Override
         public String toString() {
-            return String.format(
-                    Locale.ROOT,
-                    "%6.1f s  %-24s %-36s %4.1f s",
-                    at.toMillis() / 1e3,
-                    kind,
-                    target,
-                    lasts.toMillis() / 1e3);
-        }
-    }
-
-    /**
-     * What a run is to do. Immutable.
-     *
-     * @param warmUp how many come before everything else, so that what the services hold in the end can be compared; may be 0
-     * @param calm how long the shop must be idle before each of the two consistency checks
-     */
-    record Plan(long seed, int orders, int warmUp, Duration lasts, List<Schedule.Planned> schedule, Duration calm) {
-
-        /** @param atLeast how long orders are placed, or longer if the faults take longer */
-        static Plan of(long seed, int orders, int warmUp, Duration atLeast, int faults, Kind.Menu menu, Duration calm) {
-            var schedule = Schedule.of(seed, menu.kinds(), faults);
-            Duration end = Schedule.end(schedule);
-            return new Plan(seed, orders, warmUp, end.compareTo(atLeast) > 0 ? end : atLeast, schedule, calm);
-        }
-
-        double ordersPerSecond() {
-            return (orders - warmUp) / (lasts.toMillis() / 1e3);
+            String timing = " at %s for %s".formatted(seconds(at), seconds(lasts));
+            return kind + " " + target + (kind == Kind.CRASH ? "" : timing);
         }
     }
 }

@@ -49,7 +49,7 @@ final class Warehouse {
     private final Edge orders;
     private final Edge payments;
     private final ClientHistory history;
-    private final String sampleUser;
+    private final List<String> users;
     private final Set<UUID> seen = new HashSet<>();
     private final Queue<Parcel> parcels = new ArrayDeque<>();
     private int turns;
@@ -57,11 +57,12 @@ final class Warehouse {
     private int held;
     private boolean isOver;
 
-    Warehouse(Edge orders, Edge payments, ClientHistory history, String sampleUser) {
+    /** @param users the first of them gets the samples and the phone orders */
+    Warehouse(Edge orders, Edge payments, ClientHistory history, List<String> users) {
         this.orders = orders;
         this.payments = payments;
         this.history = history;
-        this.sampleUser = sampleUser;
+        this.users = users;
     }
 
     /** Takes one turn. A fault ends it, and the next turn continues with the remaining parcels. */
@@ -152,7 +153,7 @@ final class Warehouse {
     /** Unlike the customers' orders, it has a language, an address, and both included and added tax. */
     private void takePhoneOrder() throws IOException {
         var body = Map.of(
-                "userId", sampleUser,
+                "userId", users.getFirst(),
                 "paymentMethod", "pm_card_visa",
                 "locale", "de-DE",
                 "deliveryAddress", address("Hauptstraße 1"),
@@ -165,7 +166,7 @@ final class Warehouse {
                                 Map.of("kind", "SHIPPING", "amount", euros("4.90"), "taxRate", "0.19"),
                                 Map.of("kind", "TAX", "amount", euros("1.53"), "covers", List.of(2))),
                 "discounts", List.of(Map.of("amount", euros("1.00"))));
-        var place = new Call.Place(UUID.fromString(sampleUser), null, new Amount(3543, "EUR"));
+        var place = new Call.Place(UUID.fromString(users.getFirst()), null, new Amount(3543, "EUR"));
         Answer answer = post(place, "/orders", body);
         if (answer.status() == 202) {
             UUID order = UUID.fromString(answer.body().get("id").asText());
@@ -182,9 +183,9 @@ final class Warehouse {
     /** Every second sample is cancelled again. */
     private void giveSample() throws IOException {
         Answer answer = post(
-                new Call.Place(UUID.fromString(sampleUser), null, new Amount(0, "EUR")),
+                new Call.Place(UUID.fromString(users.getFirst()), null, new Amount(0, "EUR")),
                 "/orders",
-                Orders.order(sampleUser, "sample", 1, "0.00", "pm_card_visa"));
+                Orders.order(users.getFirst(), "sample", 1, "0.00", "pm_card_visa"));
         if (answer.status() == 202 && samples++ % 2 == 0) {
             UUID order = UUID.fromString(answer.body().get("id").asText());
             post(new Call.Cancel(order), "/orders/" + order + "/cancel", Map.of());

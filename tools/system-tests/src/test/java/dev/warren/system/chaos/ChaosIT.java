@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.fixtures.TestSeed;
-import dev.warren.system.chaos.Schedule.Plan;
+import dev.warren.local.internal.system.Jvm;
+import dev.warren.system.chaos.runner.FaultRunner;
+import dev.warren.system.chaos.runner.RunFolder;
 import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.Site;
 import dev.warren.system.shop.AddedServiceReader;
 import dev.warren.system.simulation.Situation;
-import dev.warren.system.text.Progress;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,28 +32,42 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ChaosIT {
 
     private static final long SEED = TestSeed.of(ChaosIT.class, 20261121);
-    private static final int FAULTS =
-            Boolean.getBoolean("warren.long") ? Kind.Menu.SHORT.kinds().size() : 6;
+    private static final boolean IS_LONG = Boolean.getBoolean("warren.long");
+    private static final int FAULTS = IS_LONG ? Kind.Scope.SHORT.kinds().size() : 6;
+
+    /** Two or more orders arrive each second, so several of them meet each fault. */
+    private static final int ORDERS = (IS_LONG ? 50 : 25) * FAULTS;
+
+    /** Only a suspended service needs frequent heartbeats, and only a deleted binding needs frequent checks. */
+    private static final Map<String, String> SLOWER_TIMERS = Map.of(
+            "MESSAGING_REGISTRY_INTERVAL", "1500ms",
+            "MESSAGING_REGISTRY_EXPIRY", "4500ms",
+            "MESSAGING_BINDINGS_INTERVAL", "30s");
 
     @Test
     void faults_of_different_kinds_while_orders_are_placed_break_no_invariant() throws Exception {
-        var plan = Plan.of(SEED, 50 * FAULTS, 0, Duration.ZERO, FAULTS, Kind.Menu.SHORT, Duration.ofSeconds(3));
-        Site site = withExampleServices(Site.ofTest("chaos")).with(ChaosRun.ENVIRONMENT);
-        var folder = RunFolder.emptied(Path.of("target", "chaos"));
-        folder.write(plan);
-        try (var rig = Rig.at(site);
-                var bar = Progress.of("chaos", plan.orders()).build()) {
-            var run = new ChaosRun(plan, rig.start(), folder, bar);
-            Outcome outcome = run.run();
-            folder.write(outcome);
-            System.out.println(new Report(outcome).timeline().collect(Collectors.joining("\n")) + "\n" + outcome);
+        var faults = Schedule.of(SEED, Kind.Scope.SHORT.kinds(), FAULTS);
+        var plan = Plan.chaos(SEED, faults, ORDERS, 0, Duration.ZERO, Duration.ofSeconds(3));
+        Site site = withExampleServices(Site.ofTest("chaos"))
+                .with(plan.environment())
+                .with(IS_LONG ? Map.of() : SLOWER_TIMERS);
+        try (var folder = RunFolder.emptied(Path.of("target", "chaos"), site.programs());
+                var rig = Rig.at(site);
+                var shop = new ShopWorkload(plan, rig, folder)) {
+            var result =
+                    new FaultRunner<>(shop, folder, new PrintWriter(System.out)).run(plan.schedule(), shop::report);
 
-            assertThat(outcome.violations()).as("seed %s", SEED).isEmpty();
-            assertThat(outcome.accepted()).isEqualTo(plan.orders());
-            assertThat(outcome.kinds()).isEqualTo(FAULTS);
-            assertThat(run.held()).as("refused fulfillments of refunded orders").isPositive();
-            assertThat(run.export().movements()).containsKeys("sale", "refund");
-            assertThat(run.situations())
+            assertThat(result.violations()).as("seed %s", SEED).isEmpty();
+            assertThat(shop.accepted()).isEqualTo(ORDERS);
+            assertThat(result.faults())
+                    .map(it -> it.planned().kind())
+                    .doesNotHaveDuplicates()
+                    .hasSize(FAULTS);
+            assertThat(shop.held())
+                    .as("refused fulfillments of refunded orders")
+                    .isPositive();
+            assertThat(shop.export().movements()).containsKeys("sale", "refund");
+            assertThat(shop.situations())
                     .containsKeys(
                             Situation.FULFILLED,
                             Situation.FREE_AND_CONFIRMED,
@@ -71,6 +87,8 @@ class ChaosIT {
         }
         var guests = AddedServiceReader.in(List.of(
                 site.project().resolve("examples/plain-java"), site.project().resolve("examples/loyalty")));
-        return new Site(site.project(), site.folder(), site.programs(), site.environment(), guests);
+        // Their commands are fixed, so they get the flags of the rig's JVMs through the environment.
+        var flags = Map.of("JDK_JAVA_OPTIONS", "-XX:+UseSerialGC " + String.join(" ", Jvm.SHORT_LIVED));
+        return new Site(site.project(), site.folder(), site.programs(), site.environment(), guests).with(flags);
     }
 }

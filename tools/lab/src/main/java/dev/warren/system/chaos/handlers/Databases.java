@@ -4,7 +4,6 @@ import dev.warren.fixtures.LocalPgBouncer;
 import dev.warren.fixtures.LocalStandby;
 import dev.warren.local.internal.servers.LocalPostgres;
 import dev.warren.local.internal.system.DatabaseRole;
-import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.Secrets;
 import dev.warren.messaging.database.Sql;
@@ -197,9 +196,14 @@ final class Databases implements AutoCloseable {
         }
     }
 
-    /** Deletes the data of the stopped servers, and keeps their logs. */
-    void deleteData() {
-        SERVERS.forEach(server -> Folders.delete(folder.resolve(server).resolve("data")));
+    boolean exists(String query, Object... values) {
+        return !select(query, _ -> true, values).isEmpty();
+    }
+
+    /** @param rows a table, optionally with a condition */
+    long count(String rows) {
+        return select("select count(*) from " + rows, row -> row.number("count"))
+                .getFirst();
     }
 
     @Override

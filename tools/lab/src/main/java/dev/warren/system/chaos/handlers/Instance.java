@@ -2,118 +2,63 @@ package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
-import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.system.launcher.ProcessLauncher;
-import java.io.IOException;
+import dev.warren.system.rig.Program;
+import dev.warren.system.rig.ServiceProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** One instance of {@link JobService}, across its restarts. Only {@link #close} may be called from another thread. */
-final class Instance {
+/** One instance of {@link JobService}, across its restarts. It has no HTTP server, so a file shows that it is ready. */
+record Instance(ServiceProcess process, Path folder) {
 
-    private static final int HALTED = 137;
     private static final int TERMINATED = 143;
 
-    private final int number;
-    private final long seed;
-    private final Path folder;
-    private final Path log;
-    private final Path readyFile;
-    private volatile @Nullable Process process;
-    private boolean closed;
-
-    Instance(int number, long seed, Path folder) {
-        this.number = number;
-        this.seed = seed;
-        this.folder = folder;
-        log = folder.resolve("instance-" + number + ".log");
-        readyFile = folder.resolve("instance-" + number + ".ready");
-    }
-
-    /**
-     * Starts the process without waiting for it.
-     *
-     * @param failPoint the value of {@code warren.fail-point}, or empty
-     */
-    synchronized void start(Map<String, String> environment, String failPoint) throws IOException {
-        if (closed) {
-            throw new LocalException("CLOSED", "Instance %s cannot start because its run has ended".formatted(number));
-        }
-        Files.deleteIfExists(readyFile);
-        var command = Jvm.brief(
-                "-Xmx256m",
-                "-Dlogback.configurationFile=launcher-logback.xml",
-                "-Dwarren.fail-point=" + failPoint,
-                "-cp",
-                System.getProperty("java.class.path"));
-        command.addAll(List.of(
-                JobService.class.getName(),
-                Long.toString(seed),
-                folder.toString(),
-                readyFile.toString(),
-                "worker-" + number));
-        process = ProcessLauncher.of(command).with(environment).start(log);
+    /** @param environment is called at each start */
+    static Instance of(int number, Path folder, Supplier<Map<String, String>> environment) {
+        String name = "worker-" + number;
+        var program = new Program(name, flags -> {
+            var command = Jvm.brief("-Xmx256m", "-Dlogback.configurationFile=launcher-logback.xml");
+            command.addAll(flags);
+            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+            command.addAll(List.of(JobService.class.getName(), folder.toString(), name));
+            return ProcessLauncher.of(command).with(environment.get());
+        });
+        return new Instance(
+                new ServiceProcess(program, folder.resolve(name + ".log"), Map.of(), Optional.empty()), folder);
     }
 
     void awaitReady() {
-        Await.until(Await.LIMIT, () -> Files.exists(readyFile) || !process().isAlive());
-        if (!Files.exists(readyFile) || !process().isAlive()) {
-            throw failure("be consuming");
+        Path ready = JobService.readyFile(folder, process.pid());
+        Await.until(Await.LIMIT, () -> Files.exists(ready) || !process.isAlive());
+        if (!Files.exists(ready) || !process.isAlive()) {
+            throw failure(process.isAlive() ? "did not begin to consume in time" : "has exited unexpectedly");
         }
     }
 
-    void awaitHalt(String failPoint) throws InterruptedException {
-        awaitExit(HALTED, "halt at " + failPoint);
-    }
-
     /** Sends SIGTERM and waits for the exit. */
-    void stop() throws InterruptedException {
-        // Process.destroy() would also close standard input.
-        process().toHandle().destroy();
-        awaitExit(TERMINATED, "stop on SIGTERM");
-    }
-
-    /** @param name such as {@code STOP} */
-    void signal(String name) {
-        Command.of("sh", "-c", "kill -" + name + " " + process().pid()).run();
-    }
-
-    /** Sends SIGKILL and waits for the exit; does nothing if the instance is not running. */
-    void kill() {
-        Process started = process;
-        if (started != null) {
-            started.destroyForcibly().onExit().join();
+    void stop() {
+        process.stop();
+        int code = process.awaitExit(Duration.ZERO);
+        if (code != TERMINATED) {
+            throw failure("should stop on SIGTERM but exited with code " + code);
         }
     }
 
     /** Kills the instance and refuses later starts. After Ctrl-C, the run's thread continues until the JVM exits. */
-    synchronized void close() {
-        closed = true;
-        kill();
-    }
-
-    private void awaitExit(int code, String expected) throws InterruptedException {
-        if (!process().waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)
-                || process().exitValue() != code) {
-            throw failure(expected);
+    void close() {
+        if (process.isAlive()) {
+            process.kill();
         }
+        process.close();
     }
 
-    private LocalException failure(String expected) {
-        String actual = process().isAlive()
-                ? "did not within " + Await.LIMIT.toSeconds() + " s"
-                : "exited with code " + process().exitValue();
-        return new LocalException(
-                "CHAOS_INSTANCE", "An instance should %s but %s; see %s".formatted(expected, actual, log));
-    }
-
-    private Process process() {
-        return Objects.requireNonNull(process, "The service instance has not been started");
+    private LocalException failure(String what) {
+        return new LocalException("CHAOS_INSTANCE", "%s %s; see %s".formatted(process.name(), what, process.log()));
     }
 }

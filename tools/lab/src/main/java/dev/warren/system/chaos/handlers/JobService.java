@@ -17,7 +17,6 @@ import dev.warren.system.chaos.handlers.JobEvents.Noted;
 import dev.warren.system.chaos.handlers.JobEvents.Sequenced;
 import dev.warren.system.chaos.handlers.JobEvents.Submitted;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,18 +24,17 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The process under test. Its arguments are the seed, the run's folder, a file to create once it consumes, and
- * the name of a handler that only this instance has.
- */
+/** The process under test. Its arguments are the run's folder, and the name of a handler that only it has. */
 final class JobService {
 
     static final String NAME = "jobs";
 
-    /** Environment variables, because the addresses contain passwords. */
+    // The settings are environment variables, because the addresses contain passwords.
     static final String DATABASE_URL = "JOBS_DATABASE_URL";
-
     static final String BROKER_URI = "JOBS_BROKER_URI";
+    static final String SEED = "JOBS_SEED";
+    static final String BURST_INTERVAL_MILLIS = "JOBS_BURST_INTERVAL_MILLIS";
+    static final String RUNNER_PID = "JOBS_RUNNER_PID";
 
     private static final Retries RETRIES = Retries.times(Script.ATTEMPTS - 1, Duration.ofMillis(100));
     private static final int THREADS = 4;
@@ -45,17 +43,18 @@ final class JobService {
     private JobService() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path folder = Path.of(arguments[1]);
+        Path folder = Path.of(arguments[0]);
+        String worker = arguments[1];
         var pool = new HikariDataSource();
         pool.setJdbcUrl(variable(DATABASE_URL));
-        Warren warren = service(new ScriptedHandlers(new Script(Long.parseLong(arguments[0])), CallLog.in(folder)))
+        Warren warren = service(new ScriptedHandlers(new Script(number(SEED)), CallLog.in(folder)))
                 .handler(
-                        arguments[3],
+                        worker,
                         Submitted.class,
                         it -> it.transactional((event, transaction) -> Sql.update(
                                 transaction.connection(),
                                 "insert into receipts values (?, ?)",
-                                arguments[3],
+                                worker,
                                 event.message())))
                 .database(pool)
                 .broker(variable(BROKER_URI))
@@ -64,16 +63,19 @@ final class JobService {
         warren.awaitBroker(Await.LIMIT);
         var unused = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
-                        new Workload(warren, pool, folder), 0, Workload.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                        new JobPublisher(warren, pool, folder),
+                        0,
+                        number(BURST_INTERVAL_MILLIS),
+                        TimeUnit.MILLISECONDS);
         var unusedToo = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(
                         new GapOperator(warren, pool, Alarms.in(folder)),
                         0,
                         GapOperator.INTERVAL.toMillis(),
                         TimeUnit.MILLISECONDS);
-        Files.createFile(Path.of(arguments[2]));
-        // Standard input ends when the parent dies, so a killed run leaves no instance behind.
-        System.in.transferTo(OutputStream.nullOutputStream());
+        Files.createFile(readyFile(folder, ProcessHandle.current().pid()));
+        // A killed run must leave no instance behind.
+        ProcessHandle.of(number(RUNNER_PID)).ifPresent(runner -> runner.onExit().join());
         System.exit(0);
     }
 
@@ -116,6 +118,15 @@ final class JobService {
 
     private static Warren.Handler<Submitted> submitted(ScriptedHandlers handlers, HandlerKind kind) {
         return (event, transaction) -> handlers.handle(new Job(event.message(), kind), transaction);
+    }
+
+    /** Returns the file that the process creates once it consumes. */
+    static Path readyFile(Path folder, long pid) {
+        return folder.resolve(pid + ".ready");
+    }
+
+    private static long number(String name) {
+        return Long.parseLong(variable(name));
     }
 
     private static String variable(String name) {

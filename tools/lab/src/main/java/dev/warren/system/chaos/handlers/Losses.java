@@ -1,7 +1,7 @@
 package dev.warren.system.chaos.handlers;
 
 import dev.warren.local.Await;
-import dev.warren.local.errors.LocalException;
+import dev.warren.system.rig.ServiceProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Causes the faults that lose data or an instance, waits for the recovery, and judges the alarms. */
 final class Losses {
-
-    private static final Duration POLL = Duration.ofMillis(500);
 
     /** An instance notices a gap, and its end, some time after another one. */
     private static final Duration QUIET = Duration.ofSeconds(2);
@@ -48,7 +46,7 @@ final class Losses {
     private static final String IS_DELIVERED = "gap_id is not null and gap_approved_by is null and gap_offset >= 0";
 
     private static final String WITHOUT_NOTE =
-            "select number from messages where number % " + Workload.BURST + " = 0 except table notes";
+            "select number from messages where number % " + JobPublisher.BURST + " = 0 except table notes";
 
     private static final String WRONG_RECEIPTS = """
             select name || ' ' || number as job, count(message) from messages
@@ -78,16 +76,16 @@ final class Losses {
         this.vhost = vhost;
         this.isBrief = isBrief;
         alarms = Alarms.in(folder);
-        pause = folder.resolve(Workload.STOP_FILE);
+        pause = folder.resolve(JobPublisher.STOP_FILE);
     }
 
-    void restoreConsumer(Fault fault) throws IOException, SQLException {
+    void restoreConsumer(HandlerFault fault) throws IOException, SQLException {
         databases.backUp();
         awaitEffectsToUndo();
         recoverFrom(fault, databases::restore);
     }
 
-    void promoteLaggingStandby(Fault fault) throws IOException, SQLException {
+    void promoteLaggingStandby(HandlerFault fault) throws IOException, SQLException {
         databases.stopReplication();
         awaitEffectsToUndo();
         recoverFrom(fault, databases::failOverWithLoss);
@@ -95,30 +93,21 @@ final class Losses {
 
     /** A restore on the same server shows only in the markers, so the lost period includes their exchange. */
     private void awaitEffectsToUndo() {
-        long effects = count("effects");
+        long effects = databases.count("effects");
         List<String> marker = confirmedMarker();
-        Await.until(
-                Await.LIMIT,
-                POLL,
-                () -> count("effects") >= effects + UNDONE_EFFECTS
-                        && !confirmedMarker().equals(marker));
+        Waits.until(() -> databases.count("effects") >= effects + UNDONE_EFFECTS
+                && !confirmedMarker().equals(marker));
     }
 
     private List<String> confirmedMarker() {
         return databases.select("select written[2]::text as id from warren_markers", row -> "" + row.text("id"));
     }
 
-    private long count(String rows) {
-        return databases
-                .select("select count(*) from " + rows, row -> row.number("count"))
-                .getFirst();
-    }
-
     /** Returns when the gap was reported and delivered, and is dismissed. */
-    void recoverFrom(Fault fault, Loss loss) throws IOException, SQLException {
+    void recoverFrom(HandlerFault fault, Loss loss) throws IOException, SQLException {
         judgeAlarms("before " + fault);
         loss.cause();
-        if (!Await.until(Await.LIMIT, POLL, () -> alarms.raised().size() > judgedAlarms)) {
+        if (!Waits.until(() -> alarms.raised().size() > judgedAlarms)) {
             violations.add(new Violation(Violation.Kind.LOSS_NOT_REPORTED, fault.toString()));
         }
         if (isBrief) {
@@ -126,8 +115,8 @@ final class Losses {
         }
         var dismissals = new AtomicInteger();
         var lastOpen = new Instant[] {Instant.now()};
-        boolean hasClosed = Await.until(Await.LIMIT, POLL, () -> {
-            if (exists("select from warren_markers where " + IS_DELIVERED)) {
+        boolean hasClosed = Waits.until(() -> {
+            if (databases.exists("select from warren_markers where " + IS_DELIVERED)) {
                 dismissedNotes.addAll(databases.select(WITHOUT_NOTE, row -> row.number("number")));
                 dismissals.addAndGet(databases
                         .select(
@@ -135,7 +124,7 @@ final class Losses {
                                 row -> true)
                         .size());
             }
-            if (alarms.isAnyOn() || count("warren_markers where gap_id is not null") > 0) {
+            if (alarms.isAnyOn() || databases.count("warren_markers where gap_id is not null") > 0) {
                 lastOpen[0] = Instant.now();
             }
             return Instant.now().isAfter(lastOpen[0].plus(QUIET));
@@ -149,39 +138,32 @@ final class Losses {
         judgedAlarms = alarms.raised().size();
     }
 
-    /** Freezes the instance in a handler's transaction until the other one works again, and then lets it continue. */
-    void freeze(Instance instance) throws IOException {
-        boolean isInTransaction = Await.until(Await.LIMIT, POLL, () -> {
-            instance.signal("STOP");
-            boolean isCaught = Await.until(SEEN_FROZEN_WITHIN, POLL, () -> exists(FROZEN_HANDLERS));
+    /** Freezes the instance in a handler's transaction until the other one works again. The caller resumes it. */
+    void freeze(ServiceProcess instance, Runnable awaitNextCall) throws IOException {
+        Waits.require("a freeze inside a transaction", () -> {
+            awaitNextCall.run();
+            instance.pause();
+            boolean isCaught = Await.until(SEEN_FROZEN_WITHIN, Waits.POLL, () -> databases.exists(FROZEN_HANDLERS));
             if (!isCaught) {
-                instance.signal("CONT");
+                instance.resume();
             }
             return isCaught;
         });
-        if (!isInTransaction) {
-            throw new LocalException("CHAOS_FAULT", "The instance was never frozen in a transaction; see its log");
-        }
         Instant frozen = Instant.now();
         // These make the other instance wait for the inbox rows before the broker would redeliver their messages.
         vhost.publishDuplicates();
         if (isBrief) {
             Files.createFile(pause);
         }
-        boolean hasEnded = Await.until(Await.LIMIT, POLL, () -> !exists(OLD_TRANSACTIONS, frozen));
+        boolean hasEnded = Waits.until(() -> !databases.exists(OLD_TRANSACTIONS, frozen));
         Files.deleteIfExists(pause);
         Instant ended = Instant.now();
-        if (!hasEnded || !Await.until(Await.LIMIT, POLL, () -> exists(CONTINUED, ended))) {
+        if (!hasEnded || !Waits.until(() -> databases.exists(CONTINUED, ended))) {
             var sessions = databases.select(OLD_TRANSACTIONS, row -> row.text("session"), frozen);
             violations.add(new Violation(
                     Violation.Kind.NOT_RESUMED,
                     "a frozen instance has stopped the other one; its open transactions: " + sessions));
         }
-        instance.signal("CONT");
-    }
-
-    private boolean exists(String query, Object... values) {
-        return !databases.select(query, row -> true, values).isEmpty();
     }
 
     private void judgeAlarms(String when) {

@@ -1,43 +1,37 @@
 package dev.warren.system.chaos.handlers;
 
-import dev.warren.local.Await;
-import dev.warren.local.errors.LocalException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BooleanSupplier;
 
 /** Loses the broker, and with it the journal, while events wait. It ends a run, because those events never take effect. */
 record LostBacklog(Databases databases, Vhost vhost, Path folder) {
 
-    private static final Duration POLL = Duration.ofMillis(500);
     private static final String HANDLER = HandlerKind.CONCURRENT.name();
 
     /** A gap that closes automatically does so within one exchange of the markers. */
     private static final int EXCHANGES = 3;
 
     /** Call it when all instances are stopped. */
-    List<Violation> run(Instance instance, Map<String, String> environment) throws IOException, InterruptedException {
+    List<Violation> run(Instance instance) throws IOException {
         databases.select(
                 "insert into warren_pauses values (?, ?, 'chaos', null, now()) returning 1",
                 row -> true,
                 JobService.NAME,
                 HANDLER);
-        Path stop = folder.resolve(Workload.STOP_FILE);
+        Path stop = folder.resolve(JobPublisher.STOP_FILE);
         Files.delete(stop);
-        instance.start(environment, "");
+        instance.process().launch();
         instance.awaitReady();
-        require(
+        Waits.require(
                 "a backlog",
                 () -> vhost.readyMessages().entrySet().stream()
                         .anyMatch(it -> it.getKey().contains(HANDLER) && it.getValue() > 0));
         Files.createFile(stop);
         vhost.replace();
         List<String> before = markers();
-        require(
+        Waits.require(
                 "markers on the new broker",
                 () -> markers().stream().filter(it -> !before.contains(it)).count() >= EXCHANGES);
         boolean isReported = Alarms.in(folder).isAnyOn();
@@ -50,12 +44,5 @@ record LostBacklog(Databases databases, Vhost vhost, Path folder) {
 
     private List<String> markers() {
         return databases.select("select unnest(written)::text as id from warren_markers", row -> row.text("id"));
-    }
-
-    private void require(String what, BooleanSupplier condition) {
-        if (!Await.until(Await.LIMIT, POLL, condition)) {
-            throw new LocalException(
-                    "CHAOS_FAULT", "The wait for %s timed out; see the logs in %s".formatted(what, folder));
-        }
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** The virtual host that a run has to itself, and the faults that can be caused there. */
-record Vhost(String host, int port, String name, ManagementApi admin) {
+public record Vhost(String host, int port, String name, ManagementApi admin) {
 
     /** Keeps copies of the latest events, so that duplicates race with their originals. */
     private static final String COPIES = "chaos.copies";

@@ -1,5 +1,5 @@
 /**
- * The chaos run for handlers: a service whose handlers misbehave, the faults around it, and the checker.
+ * The workload of {@code ./warren chaos --handlers}: a service whose handlers misbehave, its faults and its checker.
  *
  * <p>Two instances run a default, a concurrent, a batched, a non-transactional and an ordered handler, and each has a
  * handler that the other lacks. They connect through PgBouncer to a primary with a synchronous standby. The seed makes

@@ -11,9 +11,9 @@ class InstanceTest {
 
     @Test
     void an_interrupted_run_starts_no_process_that_would_outlive_it(@TempDir Path folder) {
-        var instance = new Instance(0, 1, folder);
+        var instance = Instance.of(0, folder, Map::of);
         instance.close();
 
-        assertThatThrownBy(() -> instance.start(Map.of(), "")).hasMessageContaining("its run has ended");
+        assertThatThrownBy(instance.process()::launch).hasMessageContaining("its test system is closed");
     }
 }

@@ -6,11 +6,12 @@ import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.fixtures.TestSeed;
 import dev.warren.fixtures.TestTool;
 import dev.warren.local.TestBroker;
-import dev.warren.local.internal.servers.TestFolders;
-import dev.warren.local.internal.system.Folders;
-import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.system.chaos.handlers.CallLog.Call;
+import dev.warren.system.chaos.runner.FaultRunner;
+import dev.warren.system.chaos.runner.RunFolder;
 import dev.warren.system.rig.BesideTheSharedRig;
-import java.nio.file.Path;
+import dev.warren.system.rig.Site;
+import java.io.PrintWriter;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,24 +32,26 @@ class HandlerChaosIT {
     @Test
     void misbehaving_handlers_lose_and_repeat_nothing_through_crashes_and_a_fail_over() throws Exception {
         TestTool.PGBOUNCER.orLeaveOut();
-        Path folder = Path.of("target", "handler-chaos").toAbsolutePath();
-        Databases.killAbandoned(folder, TestFolders.postgresPrograms());
-        Folders.delete(folder);
-        PrivateFile.createFolders(folder);
+        Site site = Site.ofTest("handler-chaos");
+        HandlerWorkload.killAbandoned(site.folder(), site.programs());
 
-        try (var test = TestBroker.freshVhost();
-                var run = new HandlerRun(
+        try (var folder = RunFolder.emptied(site.folder(), site.programs());
+                var test = TestBroker.freshVhost();
+                var workload = new HandlerWorkload(
                         SEED,
-                        folder,
-                        TestFolders.postgresPrograms(),
+                        true,
+                        folder.path(),
+                        site.programs(),
                         new Vhost(test.host(), test.port(), test.name(), test.admin()))) {
-            Outcome outcome = run.run(1, System.out::println);
-            outcome.report().forEach(System.out::println);
+            var result = new FaultRunner<>(workload, folder, new PrintWriter(System.out))
+                    .run(workload.schedule(), workload::report);
 
-            assertThat(outcome.violations()).as("see the logs in %s", folder).isEmpty();
-            assertThat(outcome.faultCounts()).containsOnlyKeys(Fault.Kind.values());
-            assertThat(outcome.behaviorCounts()).containsOnlyKeys(Behavior.values());
-            assertThat(outcome.evidence().deadLetters()).isNotEmpty();
+            assertThat(result.violations())
+                    .as("see the logs in %s", folder.path())
+                    .isEmpty();
+            assertThat(result.faults()).map(it -> it.planned().kind()).containsOnly(HandlerFault.Kind.values());
+            assertThat(workload.evidence().calls()).map(Call::behavior).containsOnly(Behavior.values());
+            assertThat(workload.evidence().deadLetters()).isNotEmpty();
         }
     }
 }

@@ -10,20 +10,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What an instance does besides handling: it publishes messages, and acts as the operator of the ordered handler. */
-record Workload(Warren warren, DataSource database, Path folder) implements Runnable {
+record JobPublisher(Warren warren, DataSource database, Path folder) implements Runnable {
 
-    private static final Logger log = LoggerFactory.getLogger(Workload.class);
+    private static final Logger log = LoggerFactory.getLogger(JobPublisher.class);
 
     /** Nothing is published while a file of this name is in the run's folder. */
     static final String STOP_FILE = "stop-publishing";
-
-    static final Duration INTERVAL = Duration.ofMillis(500);
 
     /** Messages in one transaction, so that batches form and ordered events have to wait. */
     static final int BURST = 4;
@@ -51,7 +48,7 @@ record Workload(Warren warren, DataSource database, Path folder) implements Runn
             }
             discardOrderedDeadLetters();
         } catch (SQLException | RuntimeException e) {
-            log.warn("The workload failed and continues at the next interval: {}", e.toString());
+            log.warn("The publisher failed and continues at the next interval: {}", e.toString());
         }
     }
 

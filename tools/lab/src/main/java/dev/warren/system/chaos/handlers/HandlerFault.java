@@ -12,8 +12,9 @@ import java.util.Random;
  * @param instance 0 or 1; matters only for a fault that ends or freezes a process
  * @param hits how often a fail point is reached until it halts the process
  * @param pause undisturbed work before a fault that is not a halt
+ * @param endsGroup whether no halt follows, so that an instance that it ends starts normally
  */
-record Fault(Kind kind, int instance, int hits, Duration pause) {
+public record HandlerFault(Kind kind, int instance, int hits, Duration pause, boolean endsGroup) {
 
     /** The halts are named as their fail points. */
     enum Kind {
@@ -48,7 +49,7 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
      * Returns each slow kind once, and every other kind once for each round. A fail point is set when a process starts,
      * so a halt always follows another fault that ends the same instance.
      */
-    static List<Fault> schedule(long seed, int rounds) {
+    static List<HandlerFault> schedule(long seed, int rounds) {
         var random = new Random(seed);
         var groups = new ArrayList<List<Kind>>();
         for (int round = 0; round < rounds; round++) {
@@ -61,12 +62,13 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
         }
         ONCE.forEach(kind -> groups.add(List.of(kind)));
         Collections.shuffle(groups, random);
-        var faults = new ArrayList<Fault>();
+        var faults = new ArrayList<HandlerFault>();
         for (List<Kind> group : groups) {
             int instance = random.nextInt(2);
             for (Kind kind : group) {
-                faults.add(
-                        new Fault(kind, instance, random.nextInt(3, 25), Duration.ofMillis(random.nextInt(500, 1500))));
+                int hits = random.nextInt(3, 25);
+                Duration pause = Duration.ofMillis(random.nextInt(500, 1500));
+                faults.add(new HandlerFault(kind, instance, hits, pause, kind == group.getLast()));
             }
         }
         return List.copyOf(faults);
@@ -76,28 +78,13 @@ record Fault(Kind kind, int instance, int hits, Duration pause) {
         return HALTS.contains(kind);
     }
 
-    boolean endsInstance() {
-        return kind == Kind.KILL || kind == Kind.STOP || isHalt();
-    }
-
-    /** Returns the value of {@code warren.fail-point} that causes this fault, or an empty string if it is no halt. */
-    String failPoint() {
-        return isHalt() ? kind + ":" + hits : "";
-    }
-
     @Override
     public String toString() {
-        return switch (kind) {
-            case KILL, STOP, FREEZE -> kind + " instance " + instance;
-            case BEFORE_HANDLERS_COMMIT, AFTER_HANDLERS_COMMIT, AFTER_PUBLISH, AFTER_CONFIRM ->
-                "HALT instance " + instance + " at " + failPoint();
-            case CLOSE_CONNECTIONS,
-                    DUPLICATES,
-                    FAIL_OVER,
-                    EMPTY_BROKER,
-                    DELETED_QUEUES,
-                    RESTORED_CONSUMER,
-                    LAGGING_STANDBY -> kind.name();
-        };
+        if (isHalt()) {
+            return "HALT of worker-%s at %s:%s".formatted(instance, kind, hits);
+        }
+        return List.of(Kind.KILL, Kind.STOP, Kind.FREEZE).contains(kind)
+                ? kind + " of worker-" + instance
+                : kind.name();
     }
 }

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.warren.system.crash;
-
-import org.jspecify.annotations.NullMarked;
