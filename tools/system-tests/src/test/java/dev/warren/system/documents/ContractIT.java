@@ -47,7 +47,8 @@ import org.slf4j.LoggerFactory;
 class ContractIT {
 
     private static final Logger log = LoggerFactory.getLogger(ContractIT.class);
-    private static final int REQUESTS = Integer.getInteger("warren.requests", 20);
+    private static final int REQUESTS =
+            Integer.getInteger("warren.requests", Boolean.getBoolean("warren.long") ? 20 : 8);
     private static final int MORE_TRIES = 1000;
     private static final long SEED = TestSeed.of(ContractIT.class);
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -11,7 +11,6 @@ import dev.warren.system.check.collect.Quiescence;
 import dev.warren.system.inputs.BadMessages.BadMessage;
 import dev.warren.system.inputs.BadRequests.BadRequest;
 import dev.warren.system.load.Orders;
-import dev.warren.system.rig.BesideTheSharedRig;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
@@ -40,22 +39,21 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Thousands of bad inputs, half of them requests and half of them messages, at the same time: nothing of them is accepted, nothing changes,
+ * A thousand bad inputs, half of them requests and half of them messages, at the same time: nothing of them is accepted, nothing changes,
  * nobody dies, and the orders that go on coming are confirmed. How many is {@code -Dwarren.bad-inputs}, which ones {@code -Dwarren.seed}.
  */
 @ExtendWith(SharedRig.class)
 @Order(SharedRig.LAST_BUT_ONE)
-@ResourceLock(BesideTheSharedRig.LOCK)
 @Tag("slow")
 class BadInputsIT {
 
     private static final Logger log = LoggerFactory.getLogger(BadInputsIT.class);
-    private static final int INPUTS = Integer.getInteger("warren.bad-inputs", 3_000);
+    private static final int INPUTS =
+            Integer.getInteger("warren.bad-inputs", Boolean.getBoolean("warren.long") ? 3_000 : 1_000);
     private static final long SEED = TestSeed.of(BadInputsIT.class);
     private static final int AT_A_TIME = 16;
 

@@ -78,25 +78,28 @@ final class BadMessages {
     }
 
     private BadMessage aDocument(int i) {
-        var document = corpora.documents().get(i % corpora.documents().size());
+        var document = corpora.document(i);
         return message(draft(), document.bytes(), document.name());
     }
 
     private BadMessage aDocumentInAField(int i) {
-        var document = corpora.documents().get(i % corpora.documents().size());
+        var document = corpora.document(i);
         Draft draft = draft();
         return message(draft, Spoiled.with(draft.body(), idField(draft), document.bytes()), document.name());
     }
 
     private BadMessage aStringInAField(int i) {
         Draft draft = draft();
-        return message(draft, Spoiled.with(draft.body(), idField(draft), Spoiled.quoted(string(i))), string(i));
+        return message(
+                draft,
+                Spoiled.with(draft.body(), idField(draft), Spoiled.quoted(corpora.string(i))),
+                corpora.string(i));
     }
 
     private BadMessage aStringAsAnAttribute(int i) {
         Draft draft = draft();
         // Some of the strings are numbers, and one of them could be a sequence.
-        String string = shortened("x" + string(i));
+        String string = shortened("x" + corpora.string(i));
         byte[] body = Spoiled.bytes(draft.body());
         var headers = draft.headers();
         return switch (i % 5) {
@@ -222,10 +225,6 @@ final class BadMessages {
 
     private static BadMessage message(Draft draft, BasicProperties.Builder properties, byte[] body, String what) {
         return new BadMessage(draft.participant().queue(), properties.build(), body, what);
-    }
-
-    private String string(int i) {
-        return corpora.strings().get(i % corpora.strings().size());
     }
 
     /** As many characters as AMQP's short strings hold of bytes. */

@@ -89,24 +89,24 @@ final class BadRequests {
     }
 
     private BadRequest aDocument(int i) {
-        Document document = document(i);
+        Document document = corpora.document(i);
         return json(target(i), cut(document.bytes()), document.name());
     }
 
     private BadRequest aDocumentInAField(int i) {
-        Document document = document(i);
+        Document document = corpora.document(i);
         Target target = target(i);
         return json(target, cut(Spoiled.with(target.right(), target.field(), document.bytes())), document.name());
     }
 
     private BadRequest aStringInAField(int i) {
-        String string = string(i);
+        String string = corpora.string(i);
         Target target = target(i);
         return json(target, Spoiled.with(target.right(), target.field(), Spoiled.quoted(string)), string);
     }
 
     private BadRequest aStringInThePath(int i) {
-        String string = string(i);
+        String string = corpora.string(i);
         Target deed = DEEDS.get(i % DEEDS.size());
         // An empty part of a path is no part of it, and dots would lead elsewhere.
         String part = string.isBlank() || string.matches("\\.+") ? "x" + string : string;
@@ -137,13 +137,16 @@ final class BadRequests {
         Document document = broken.get(i % broken.size());
         return i % 2 == 0
                 ? json(SWITCHES, cut(Spoiled.with(SWITCHES.right(), "declineRate", document.bytes())), document.name())
-                : json(SWITCHES, Spoiled.with(SWITCHES.right(), "latency", Spoiled.quoted(string(i))), string(i));
+                : json(
+                        SWITCHES,
+                        Spoiled.with(SWITCHES.right(), "latency", Spoiled.quoted(corpora.string(i))),
+                        corpora.string(i));
     }
 
     private BadRequest anUnknownField(int i) {
         Target target = target(i);
-        String name = "x" + string(i);
-        var body = ((ObjectNode) target.right().deepCopy()).put(name, string(i));
+        String name = "x" + corpora.string(i);
+        var body = ((ObjectNode) target.right().deepCopy()).put(name, corpora.string(i));
         return json(target, Spoiled.bytes(body), "unknown field " + name);
     }
 
@@ -180,7 +183,7 @@ final class BadRequests {
     private byte[] rightOrNot(Target target, int i) {
         return i % 8 == 0
                 ? Spoiled.bytes(target.right())
-                : Spoiled.with(target.right(), target.field(), Spoiled.quoted(string(i)));
+                : Spoiled.with(target.right(), target.field(), Spoiled.quoted(corpora.string(i)));
     }
 
     private static BadRequest json(Target target, byte[] body, String what) {
@@ -194,14 +197,6 @@ final class BadRequests {
     /** Each with each in the end: the number of targets moves on once the list is through. */
     private Target target(int i) {
         return TARGETS.get((i + i / corpora.documents().size()) % TARGETS.size());
-    }
-
-    private Document document(int i) {
-        return corpora.documents().get(i % corpora.documents().size());
-    }
-
-    private String string(int i) {
-        return corpora.strings().get(i % corpora.strings().size());
     }
 
     private static byte[] cut(byte[] body) {

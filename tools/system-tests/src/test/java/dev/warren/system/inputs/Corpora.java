@@ -10,6 +10,9 @@ import java.util.zip.ZipInputStream;
 /** Inputs that others have collected; {@code corpora/ORIGIN.md} says who. Some documents are no UTF-8, hence bytes. */
 record Corpora(List<Document> documents, List<String> strings) {
 
+    /** Similar inputs stand together, so a short run takes steps. It shares no factor with the sizes of the lists. */
+    private static final int STEP = 11;
+
     /** @param name begins with {@code n_} if no JSON parser may accept it */
     record Document(String name, byte[] bytes) {}
 
@@ -19,6 +22,16 @@ record Corpora(List<Document> documents, List<String> strings) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns each document once for as many consecutive numbers as there are documents. */
+    Document document(int number) {
+        return documents.get(number * STEP % documents.size());
+    }
+
+    /** The same for the strings. */
+    String string(int number) {
+        return strings.get(number * STEP % strings.size());
     }
 
     private static List<Document> readDocuments() throws IOException {
