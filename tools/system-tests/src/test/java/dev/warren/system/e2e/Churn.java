@@ -23,7 +23,7 @@ final class Churn {
 
     private static final Logger log = LoggerFactory.getLogger(Churn.class);
     private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration LOOK = Duration.ofMillis(200);
     private static final String GONE = "GONE";
 
     private final Rig rig;

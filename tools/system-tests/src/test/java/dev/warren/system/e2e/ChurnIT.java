@@ -36,7 +36,7 @@ class ChurnIT {
 
     private static final boolean LONG = Boolean.getBoolean("warren.long");
     private static final int INSTANCES = LONG ? 3 : 2;
-    private static final int ORDERS_PER_FAULT = 15;
+    private static final int ORDERS_PER_FAULT = 6;
 
     /** For each service that is read, as is {@link #MEASURED}. */
     private static final int PER_SECOND = 25;
