@@ -31,8 +31,7 @@ import dev.warren.system.launcher.ProcessLauncher;
 class OneWayToStartTest {
 
     /** These run jcmd, RabbitMQ's PerfTest, the programs in tools/contest, and {@code ./warren} itself. */
-    private static final String RUN_OTHER_PROGRAMS =
-            ".*\\.(StopDiagnostics|PerfTest|ContestantProcess|LibraryProgram|IsolatedShop)";
+    private static final String RUN_OTHER_PROGRAMS = ".*\\.(StopDiagnostics|PerfTest|ContestantProcess|IsolatedShop)";
 
     @ArchTest
     static final ArchRule one_class_starts_the_processes_of_a_shop = noClasses()

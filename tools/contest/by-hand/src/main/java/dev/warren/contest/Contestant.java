@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
-/** One way to store an order and to say so, with the exchange and the routing key that are here. */
+/** One way to store an order and publish its event, with the exchange and the routing key below. */
 interface Contestant extends AutoCloseable {
 
     String EXCHANGE = "order.events";
@@ -25,8 +25,8 @@ interface Contestant extends AutoCloseable {
     String ITEM = "x".repeat(242);
 
     /**
-     * Stores the order and what is to be said, a JSON object with both, in one transaction, and returns when that is committed. On several threads
-     * at a time.
+     * Stores the order and its event, a JSON object with both arguments, in one transaction. Returns after the commit.
+     * Several threads call it at once.
      */
     void place(UUID order, String item) throws Exception;
 
@@ -35,8 +35,8 @@ interface Contestant extends AutoCloseable {
     }
 
     /**
-     * Runs a contestant until there is no more to read. Each line has it place orders: how many a second, or 0 for as many as it can, and for how
-     * many seconds. It answers with how many there were.
+     * Runs a contestant until the end of its input. Each line has a rate of orders per second, or 0 for full speed, and a
+     * number of seconds. The answer is the number of placed orders.
      */
     static void run(Start start) throws Exception {
         var commands = new Commands();

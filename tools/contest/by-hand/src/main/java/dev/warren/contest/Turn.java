@@ -18,7 +18,7 @@ final class Turn {
     final CountDownLatch all;
     private final int waitMillis;
 
-    /** @param command the line that {@code ConsumingRunner} sends */
+    /** @param command the line that {@code ConsumingContestant} sends */
     Turn(String command) {
         String[] words = command.split(" ", -1);
         jdbcUrl = words[0];

@@ -1,257 +1,131 @@
 package dev.warren.system.bench;
 
-import com.sun.management.OperatingSystemMXBean;
-import dev.warren.local.Await;
-import dev.warren.local.errors.LocalException;
-import dev.warren.system.bench.PerfTest.Limit;
-import dev.warren.system.check.Limits;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.fixtures.Together;
+import dev.warren.system.bench.runner.Runner;
 import dev.warren.system.check.Violation;
-import dev.warren.system.check.collect.Quiescence;
-import dev.warren.system.check.collect.Shares;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.load.Customers;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Measures systems. Every method blocks for minutes, and leaves the orders that it has placed. */
-public record Bench(Plan plan, Progress progress) {
-    /** A system that runs already, with whatever is in it. */
-    public Measurement of(Subject subject) throws IOException, InterruptedException {
-        return measure(subject, new Stints(subject, plan, progress)).with(List.of(), check(subject));
+/**
+ * The measurements of {@code bench}. Each blocks for minutes, and stops the systems that it has started.
+ *
+ * @param delay what the proxies add to each database round trip
+ */
+record Bench(Plan plan, Duration delay, ProgressBars progress) {
+
+    /** A saturated system runs only the code for large batches, so the code for single orders needs its own warm-up. */
+    private static final int PACED_WARM_UP_RATE = 100;
+
+    private static final int PACED_WARM_UP_ORDERS = 1_000;
+
+    /** The parts of a comparison, in the order in which they run. */
+    enum Phase {
+        SATURATED,
+        RATES,
+        PROXY
+    }
+
+    Measurement ofRunning(Subject subject) throws Exception {
+        return new ShopUnderLoad(subject, plan, progress, "").measure().with(List.of(), check(subject));
+    }
+
+    /** Measures an isolated system directly, and then through the database proxies. */
+    Measurement ofIsolated(Home home, Setting setting) throws Exception {
+        progress.begin("starting an isolated system", 1);
+        try (var system = IsolatedSystem.ofThisBuild(home, setting)) {
+            system.start(true);
+            var build = new MeasuredBuild(system, new ShopUnderLoad(system.subject(), plan, progress, ""));
+            Measurement direct = build.shop().measure();
+            build.connectThroughProxies(delay);
+            List<ObjectNode> proxied = new Runner<MeasuredBuild, ObjectNode>(List.of(build), plan.runs())
+                    .measure("proxy", it -> it.placeThroughProxies(delay, plan.duration()));
+            return direct.with(proxied, check(system.subject()));
+        }
     }
 
     private List<String> check(Subject subject) {
-        progress.begins("checking consistency", 1);
-        return Consistency.check(subject);
+        progress.begin("checking consistency", 1);
+        return subject.checkConsistency(_ -> true);
     }
 
-    private Measurement measure(Subject subject, Stints stints) throws IOException, InterruptedException {
-        var at = Instant.now();
-        var machine = Machine.facts(subject);
-        stints.warmUp();
-        var runs = new ArrayList<Measurement.Run>();
-        for (int run = 0; run < plan.runs(); run++) {
-            runs.add(stints.run());
-        }
-        return new Measurement(
-                at,
-                machine,
-                plan,
-                new PerfTest(subject, plan.limitFor()).options(),
-                Ending.after(subject).clock(),
-                subject.setting(),
-                runs,
-                List.of(),
-                List.of());
-    }
-
-    /**
-     * Measures an isolated system and stops it: directly, and then through the database proxies.
-     *
-     * @param delay what the proxies add to each database round trip
-     */
-    Measurement ofIsolatedSystem(Home home, Setting setting, Duration delay) throws IOException, InterruptedException {
-        progress.begins("starting an isolated system", 1);
-        Path folder = home.local().resolve("bench");
-        var deployment = new LocalDeployment(home.project(), folder, home.programs());
-        try (var system = IsolatedSystem.of(setting, Build.of(home), deployment, folder)) {
-            system.start(true);
-            var stints = new Stints(system.subject(), plan, progress);
-            var measurement = measure(system.subject(), stints);
-            var throughProxies = new ProxiedStints(system, stints, delay);
-            throughProxies.begin();
-            var proxied = new ArrayList<Proxied>();
-            for (int run = 0; run < plan.runs(); run++) {
-                proxied.add(throughProxies.measure(plan.lasting()));
-            }
-            return measurement.with(proxied, check(system.subject()));
+    /** Measures another build and this one in turn. */
+    Comparison compare(Home home, Setting setting, Build other, Set<Phase> phases) throws Exception {
+        Instant at = Instant.now();
+        progress.begin("starting two isolated systems", 1);
+        try (var theirs = IsolatedSystem.ofOtherBuild(home, setting, other);
+                var ours = IsolatedSystem.ofThisBuild(home, setting)) {
+            Together.run(Stream.of(theirs, ours).map(system -> () -> system.start(false)));
+            var machine = Machine.facts(ours.subject());
+            MeasuredBuild against = measured(other.name(), theirs);
+            MeasuredBuild current = measured(Build.CURRENT, ours);
+            var runner = measureInTurn(List.of(against, current), phases);
+            progress.begin("checking consistency", 1);
+            var theirFindings = new ArrayList<String>();
+            var ourFindings = new ArrayList<String>();
+            // The checker expects the bindings of this build, and the other build may have fewer event types.
+            Together.run(Stream.of(
+                    () -> theirFindings.addAll(
+                            check(other.name(), theirs, it -> !it.what().startsWith("binding of "))),
+                    () -> ourFindings.addAll(check(Build.CURRENT, ours, _ -> true))));
+            List<String> findings =
+                    Stream.concat(theirFindings.stream(), ourFindings.stream()).toList();
+            return new Comparison(
+                    at,
+                    machine,
+                    setting,
+                    plan,
+                    other.name(),
+                    runner.samples(against),
+                    runner.samples(current),
+                    findings);
         }
     }
 
-    /** What is measured. */
-    record Plan(
-            int warmUp,
-            int orders,
-            int users,
-            int connections,
-            List<Integer> rates,
-            Duration lasting,
-            Duration limitFor,
-            int runs) {}
-
-    /** Receives the progress of a measurement. */
-    interface Progress {
-
-        /** @param steps how many it has */
-        void begins(String what, int steps);
-
-        /** @param steps how many are done */
-        void done(int steps);
-
-        /** Returns a view that puts the name of a build before each part. */
-        default Progress prefixed(String name) {
-            Progress all = this;
-            return new Progress() {
-                @Override
-                public void begins(String what, int steps) {
-                    all.begins(name + ": " + what, steps);
-                }
-
-                @Override
-                public void done(int steps) {
-                    all.done(steps);
-                }
-            };
-        }
+    private MeasuredBuild measured(String name, IsolatedSystem system) throws IOException {
+        return new MeasuredBuild(system, new ShopUnderLoad(system.subject(), plan, progress, name + ": "));
     }
 
-    /** What figures were measured on, and how busy it was before. */
-    static final class Machine {
-        private static final Path PROCESSOR = Path.of("/proc/cpuinfo");
-
-        private Machine() {}
-
-        /** By what it is; blocks for some round trips. */
-        static Map<String, String> facts(Subject subject) {
-            var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-            var facts = new LinkedHashMap<String, String>();
-            facts.put("processors", "%s × %s".formatted(system.getAvailableProcessors(), processor()));
-            facts.put("memory", String.format(Locale.ROOT, "%.1f GiB", system.getTotalMemorySize() / Math.pow(2, 30)));
-            facts.put("system", "%s %s, %s".formatted(system.getName(), system.getVersion(), system.getArch()));
-            facts.put("Java", System.getProperty("java.runtime.version"));
-            facts.put("RabbitMQ", subject.live().admin().version());
-            facts.put(
-                    "PostgreSQL",
-                    subject.live()
-                            .rows("order-service", String.class, "select current_setting('server_version')")
-                            .getFirst());
-            facts.put("load average before", String.format(Locale.ROOT, "%.2f", system.getSystemLoadAverage()));
-            return facts;
+    private Runner<MeasuredBuild, ObjectNode> measureInTurn(List<MeasuredBuild> builds, Set<Phase> phases)
+            throws Exception {
+        var runner = new Runner<MeasuredBuild, ObjectNode>(builds, plan.runs());
+        runner.prepare(it -> it.shop().warmUp());
+        if (phases.contains(Phase.SATURATED)) {
+            Load closed = Load.closed(Load.CLOSED, plan.orders());
+            runner.measure(
+                    "saturated", it -> ComparedFigures.saturated(it.shop().place(closed)));
         }
-
-        private static String processor() {
-            try (var lines = Files.lines(PROCESSOR)) {
-                return lines.filter(line -> line.startsWith("model name"))
-                        .map(line -> line.replaceFirst(".*:\\s*", ""))
-                        .findFirst()
-                        .orElse("unknown");
-            } catch (IOException e) {
-                // Only Linux has the file.
-                return System.getProperty("os.arch");
-            }
+        Together.run(builds.stream().map(it -> it.system()::vacuum));
+        if (phases.contains(Phase.RATES) || phases.contains(Phase.PROXY)) {
+            var paced = new Load("warming up", PACED_WARM_UP_RATE, Math.min(plan.warmUp(), PACED_WARM_UP_ORDERS));
+            runner.prepare(it -> it.shop().place(paced));
         }
-    }
-
-    /** Checks that no measured order was lost or handled twice. */
-    static final class Consistency {
-        private static final Duration REST = Duration.ofMinutes(2);
-
-        private Consistency() {}
-
-        /**
-         * Blocks until the system has come to rest; takes seconds for ten thousand orders.
-         *
-         * @return the violations, or why the check failed, because the figures are worth reporting in either case
-         */
-        static List<String> check(Subject subject) {
-            return check(subject, violation -> true);
-        }
-
-        /** @param applies selects the violations to report */
-        static List<String> check(Subject subject, Predicate<Violation> applies) {
-            var findings = new ArrayList<String>();
-            new Quiescence(subject.live(), subject.figuresAge()).await(REST).forEach(it -> findings.add(it.toString()));
-            try {
-                Shares.check(subject.live(), Limits.DEFAULT, it -> {
-                    if (applies.test(it)) {
-                        findings.add(it.toString());
-                    }
-                });
-            } catch (LocalException e) {
-                findings.add(e.getMessage());
-            }
-            return findings;
-        }
-    }
-
-    static final class Stints {
-        private final Subject subject;
-        private final Bench.Plan plan;
-        private final Bench.Progress progress;
-        private final Driver driver;
-
-        /** Registers the users that orders are placed for, and in the live setting also the articles. */
-        Stints(Subject subject, Bench.Plan plan, Bench.Progress progress) throws IOException {
-            this.subject = subject;
-            this.plan = plan;
-            this.progress = progress;
-            if (subject.shop().isPresent()) {
-                subject.shop().get().offer(OrderRequest.SKUS, OrderRequest.PRICE);
-            }
-            this.driver = new Driver(subject, plan.connections(), Customers.register(subject.users(), plan.users(), 0));
-        }
-
-        /** Places orders until everything is compiled. */
-        void warmUp() throws InterruptedException {
-            measure(Stint.closed("warming up", plan.warmUp()));
-        }
-
-        /** Blocks until everything was measured once, a minute or two. */
-        Measurement.Run run() throws IOException, InterruptedException {
-            Limit before = limit();
-            Work earlier = Work.of(subject);
-            Measured closed = measure(Stint.closed(Stint.CLOSED, plan.orders()));
-            awaitFigures();
-            Work work = Work.of(subject).since(earlier);
-            if (work.messages() < plan.orders()) {
-                throw new LocalException(
-                        "NO_BROKER_FIGURES",
-                        String.format(
-                                Locale.ROOT,
-                                "%s orders were placed, but the broker counted only %.0f messages. Enable metrics"
-                                        + " collection in its management plugin",
-                                plan.orders(),
-                                work.messages()));
-            }
-            Limit after = limit();
-            var open = new ArrayList<Measured>();
+        if (phases.contains(Phase.RATES)) {
             for (int rate : plan.rates()) {
-                open.add(measure(Stint.open(rate, plan.lasting())));
+                Load open = Load.open(rate, plan.duration());
+                runner.measure(
+                        open.name(), it -> ComparedFigures.atRate(it.shop().place(open)));
             }
-            return new Measurement.Run(closed, work, Limit.between(before, after), open, Measurement.Level.of(subject));
         }
+        if (phases.contains(Phase.PROXY)) {
+            runner.prepare(it -> it.connectThroughProxies(delay));
+            runner.measure(
+                    ComparedFigures.proxyScenario(delay),
+                    it -> ComparedFigures.proxied(it.placeThroughProxies(delay, plan.duration())));
+        }
+        return runner;
+    }
 
-        /** Blocks until every order has ended and all that follows is done. */
-        Measured measure(Stint stint) throws InterruptedException {
-            progress.begins(stint.name(), stint.orders());
-            var ending = Ending.after(subject);
-            var before = CpuTime.of(subject.pids());
-            Driver.Placed placed = driver.place(stint, progress::done);
-            ending.await(stint.orders());
-            var cpu = CpuTime.of(subject.pids()).perOrderSince(before, stint.orders());
-            return Measured.of(stint, placed, ending.confirmed(placed), cpu);
-        }
-
-        private Limit limit() throws IOException, InterruptedException {
-            progress.begins("PerfTest", (int) plan.limitFor().toSeconds());
-            return new PerfTest(subject, plan.limitFor()).run(progress::done);
-        }
-
-        /** Until the broker's figures are newer than the last order. */
-        private void awaitFigures() {
-            progress.begins("waiting for broker metrics", 1);
-            long newEnough = System.nanoTime() + subject.figuresAge().toNanos();
-            Await.until(subject.figuresAge().plus(Duration.ofSeconds(1)), () -> System.nanoTime() >= newEnough);
-        }
+    private static List<String> check(String build, IsolatedSystem system, Predicate<Violation> applies) {
+        return system.subject().checkConsistency(applies).stream()
+                .map(finding -> build + ": " + finding)
+                .toList();
     }
 }

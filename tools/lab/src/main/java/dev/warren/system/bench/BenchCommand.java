@@ -3,12 +3,9 @@ package dev.warren.system.bench;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.admin.WritingCommand;
-import dev.warren.system.bench.Comparison.Phase;
+import dev.warren.system.bench.Bench.Phase;
 import dev.warren.system.launcher.Home;
-import dev.warren.system.text.Progress;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -162,41 +158,37 @@ public final class BenchCommand extends WritingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = out();
+    public Integer call() throws Exception {
         Home home = Home.here();
         requireCompatibleOptions();
         List<Setting> settings = settings();
         if (atRest) {
-            Rest rest = Rest.of(RunningSubject.of(home, Optional.of(Setting.ENGINE)), plan().lasting());
-            rest.lines().forEach(out::println);
+            var usage = IdleUsage.of(RunningSubject.of(home, Optional.of(Setting.ENGINE)), plan().duration());
+            usage.lines().forEach(out()::println);
             if (json) {
-                out.println(new ObjectMapper().writeValueAsString(rest));
+                out().println(new ObjectMapper().writeValueAsString(usage));
             }
             return 0;
         }
-        List<Result> results = running ? List.of(measureRunning(home, settings)) : measureIsolated(home, settings);
+        List<Report> reports = running ? List.of(measureRunning(home, settings)) : measureIsolated(home, settings);
         if (json) {
-            results.forEach(result -> out.println(result.json()));
+            reports.forEach(report -> out().println(report.json()));
         }
-        return results.stream().allMatch(result -> result.findings().isEmpty()) ? 0 : 1;
+        return reports.stream().allMatch(report -> report.findings().isEmpty()) ? 0 : 1;
     }
 
-    private record Result(String json, List<String> findings) {}
-
-    private Result measureRunning(Home home, List<Setting> settings) throws IOException, InterruptedException {
-        Measurement measurement;
-        try (var shown = new Shown()) {
-            var bench = new Bench(plan(), shown);
-            measurement = bench.of(
-                    RunningSubject.of(home, setting == null ? Optional.empty() : Optional.of(settings.getFirst())));
+    private Report measureRunning(Home home, List<Setting> settings) throws Exception {
+        Optional<Setting> chosen = setting == null ? Optional.empty() : Optional.of(settings.getFirst());
+        Report report;
+        try (var progress = new ProgressBars("")) {
+            report = new Bench(plan(), Duration.ZERO, progress).ofRunning(RunningSubject.of(home, chosen));
         }
-        return report(home, measurement);
+        return show(home, report);
     }
 
     /** Prints the results of each setting as soon as it is measured. */
-    private List<Result> measureIsolated(Home home, List<Setting> settings) throws IOException, InterruptedException {
-        Bench.Plan plan = plan();
+    private List<Report> measureIsolated(Home home, List<Setting> settings) throws Exception {
+        Plan plan = plan();
         Set<Phase> chosenPhases = phases();
         Duration delay = delay();
         Build other = against == null
@@ -208,39 +200,23 @@ public final class BenchCommand extends WritingCommand {
                 other.buildStock(out()::println);
             }
         }
-        var results = new ArrayList<Result>();
+        var reports = new ArrayList<Report>();
         for (Setting each : settings) {
-            try (var shown = new Shown()) {
-                Bench.Progress progress = shown.prefixed(each.label());
-                if (other == null) {
-                    Measurement measurement = new Bench(plan, progress).ofIsolatedSystem(home, each, delay);
-                    shown.close();
-                    results.add(report(home, measurement));
-                } else {
-                    ComparisonReport comparison =
-                            new Comparison(each, plan, chosenPhases, delay, progress).of(home, other);
-                    shown.close();
-                    results.add(report(home, comparison));
-                }
+            Report report;
+            try (var progress = new ProgressBars(each.label() + ": ")) {
+                var bench = new Bench(plan, delay, progress);
+                report = other == null ? bench.ofIsolated(home, each) : bench.compare(home, each, other, chosenPhases);
             }
+            reports.add(show(home, report));
         }
-        return results;
+        return reports;
     }
 
-    private Result report(Home home, Measurement measurement) throws IOException {
-        measurement.lines().forEach(out()::println);
-        announce(home, new Report(measurement).write(home.project().resolve(RESULTS)));
-        return new Result(measurement.json(), measurement.findings());
-    }
-
-    private Result report(Home home, ComparisonReport comparison) throws IOException {
-        comparison.lines().forEach(out()::println);
-        announce(home, comparison.write(home.project().resolve(RESULTS)));
-        return new Result(comparison.json(), comparison.findings());
-    }
-
-    private void announce(Home home, Path page) {
-        out().println("report: " + home.project().relativize(page));
+    private Report show(Home home, Report report) throws IOException {
+        report.lines().forEach(out()::println);
+        out().println("report: "
+                + home.project().relativize(report.write(home.project().resolve(RESULTS))));
+        return report;
     }
 
     private List<Setting> settings() {
@@ -295,10 +271,10 @@ public final class BenchCommand extends WritingCommand {
         return Duration.ofNanos(Math.round(Double.parseDouble(millis) * 1e6));
     }
 
-    private Bench.Plan plan() {
+    private Plan plan() {
         boolean compares = against != null;
         List<Integer> fixedRates = Objects.requireNonNullElse(rates, compares ? List.of(10, 50) : List.of(50, 500));
-        return new Bench.Plan(
+        return new Plan(
                 atLeast(1, "--warm-up", warmUp),
                 atLeast(1, "--orders", orders),
                 atLeast(1, "--users", users),
@@ -307,30 +283,5 @@ public final class BenchCommand extends WritingCommand {
                 Duration.ofSeconds(atLeast(1, "--seconds", Objects.requireNonNullElse(seconds, compares ? 15 : 20))),
                 Duration.ofSeconds(atLeast(SHORTEST_PERF_TEST, "--perf-test-seconds", perfTestSeconds)),
                 atLeast(1, "--runs", Objects.requireNonNullElse(runs, compares ? 3 : 1)));
-    }
-
-    /** A bar for each part. */
-    private static final class Shown implements Bench.Progress, AutoCloseable {
-        private Optional<ProgressBar> bar = Optional.empty();
-
-        @Override
-        public synchronized void begins(String what, int steps) {
-            close();
-            bar = Optional.of(Progress.of(what, steps).build());
-        }
-
-        @Override
-        public synchronized void done(int steps) {
-            bar.ifPresent(it -> it.stepTo(steps));
-        }
-
-        @Override
-        public synchronized void close() {
-            bar.ifPresent(it -> {
-                it.stepTo(it.getMax());
-                it.close();
-            });
-            bar = Optional.empty();
-        }
     }
 }

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * @param name the revision or folder as the user gave it
  */
 record Build(String name, Path project) {
+    static final String CURRENT = "this build";
+
     private static final String STOCK = "examples/stock";
 
     /** Builds in the reactor, because the library in the local repository may be of another revision. */
@@ -34,7 +36,7 @@ record Build(String name, Path project) {
 
     /** Returns the build that runs this command. */
     static Build of(Home home) {
-        return new Build(ComparisonReport.THIS_BUILD, home.project());
+        return new Build(CURRENT, home.project());
     }
 
     /**

@@ -1,131 +1,141 @@
 package dev.warren.system.bench;
 
-import dev.warren.fixtures.Together;
-import dev.warren.system.bench.Bench.Stints;
-import dev.warren.system.check.Violation;
-import dev.warren.system.launcher.Home;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.system.bench.runner.Median;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Measures this build and another one in turn. Both systems run throughout, so each is warmed up once, and a change in
- * the speed of the machine affects both.
+ * The results of a comparison: the median of each build, and the ratio of this build's median to the other's.
  *
- * @param delay what the proxies add to each database round trip
+ * @param name the name of the other build
+ * @param against the other build's samples by scenario, as {@code current} holds those of this build
+ * @param findings the violations that the consistency check found in either build
  */
-record Comparison(Setting setting, Bench.Plan plan, Set<Phase> phases, Duration delay, Bench.Progress progress) {
+record Comparison(
+        Instant at,
+        Map<String, String> machine,
+        Setting setting,
+        Plan plan,
+        String name,
+        Map<String, List<ObjectNode>> against,
+        Map<String, List<ObjectNode>> current,
+        List<String> findings)
+        implements Report {
 
-    /** A saturated system runs only the code for large batches, so the code for single orders needs its own warm-up. */
-    private static final int PACED_WARM_UP_RATE = 100;
+    private static final String ROW = "%-48s %10s %10s %6s   %s";
 
-    private static final int PACED_WARM_UP_ORDERS = 1_000;
-
-    /** The parts of a comparison, in the order in which they run. */
-    enum Phase {
-        SATURATED,
-        RATES,
-        PROXY
-    }
-
-    private record Side(String name, IsolatedSystem system, Stints stints, Series series) {}
-
-    private interface Step {
-        void run(Side side) throws InterruptedException;
-    }
-
-    /** Blocks for minutes. Stops both systems before it returns. */
-    ComparisonReport of(Home home, Build other) throws IOException, InterruptedException {
-        Instant at = Instant.now();
-        Path ours = home.local().resolve("bench");
-        Path theirs = home.local().resolve("bench-against");
-        progress.begins("starting two isolated systems", 1);
-        Path theirPrograms = home.programs().resolve("against");
-        try (var against = IsolatedSystem.of(setting, other, other.deployment(theirs, theirPrograms), theirs);
-                var current = IsolatedSystem.of(
-                        setting, Build.of(home), new LocalDeployment(home.project(), ours, home.programs()), ours)) {
-            Together.run(Stream.of(against, current).map(system -> () -> system.start(false)));
-            var machine = Bench.Machine.facts(current.subject());
-            List<Side> sides = List.of(side(other.name(), against), side(ComparisonReport.THIS_BUILD, current));
-            measure(sides);
-            progress.begins("checking consistency", 1);
-            var theirFindings = new ArrayList<String>();
-            var ourFindings = new ArrayList<String>();
-            // The checker expects the bindings of this build, and the other build may have fewer event types.
-            Together.run(Stream.of(
-                    () -> theirFindings.addAll(
-                            check(sides.getFirst(), it -> !it.what().startsWith("binding of "))),
-                    () -> ourFindings.addAll(check(sides.getLast(), it -> true))));
-            return new ComparisonReport(
-                    at,
-                    machine,
-                    setting,
-                    plan,
-                    other.name(),
-                    sides.getFirst().series(),
-                    sides.getLast().series(),
-                    Stream.concat(theirFindings.stream(), ourFindings.stream()).toList());
+    /** One figure, with its value in every run of both builds. */
+    private record Row(String figure, List<Double> against, List<Double> current) {
+        double ratio() {
+            return median(current) / median(against);
         }
     }
 
-    private Side side(String name, IsolatedSystem system) throws IOException {
-        return new Side(name, system, new Stints(system.subject(), plan, progress.prefixed(name)), new Series());
-    }
-
-    private void measure(List<Side> sides) throws InterruptedException {
-        inTurn(sides, 1, side -> side.stints().warmUp());
-        if (phases.contains(Phase.SATURATED)) {
-            Stint closed = Stint.closed(Stint.CLOSED, plan.orders());
-            inTurn(
-                    sides,
-                    plan.runs(),
-                    side -> side.series().addSaturated(side.stints().measure(closed)));
-        }
-        Together.run(sides.stream().map(side -> side.system()::vacuum));
-        if (phases.contains(Phase.RATES) || phases.contains(Phase.PROXY)) {
-            var paced = new Stint(
-                    "warming up", Stint.Pace.open(PACED_WARM_UP_RATE), Math.min(plan.warmUp(), PACED_WARM_UP_ORDERS));
-            inTurn(sides, 1, side -> side.stints().measure(paced));
-        }
-        if (phases.contains(Phase.RATES)) {
-            for (int rate : plan.rates()) {
-                Stint open = Stint.open(rate, plan.lasting());
-                inTurn(
-                        sides,
-                        plan.runs(),
-                        side -> side.series().addAtRate(side.stints().measure(open)));
-            }
-        }
-        if (phases.contains(Phase.PROXY)) {
-            inTurn(sides, 1, side -> proxied(side).begin());
-            inTurn(
-                    sides,
-                    plan.runs(),
-                    side -> side.series().addProxied(proxied(side).measure(plan.lasting())));
-        }
-    }
-
-    private ProxiedStints proxied(Side side) {
-        return new ProxiedStints(side.system(), side.stints(), delay);
-    }
-
-    private static void inTurn(List<Side> sides, int times, Step step) throws InterruptedException {
-        for (int run = 0; run < times; run++) {
-            for (Side side : sides) {
-                step.run(side);
-            }
-        }
-    }
-
-    private static List<String> check(Side side, Predicate<Violation> applies) {
-        return Bench.Consistency.check(side.system().subject(), applies).stream()
-                .map(finding -> side.name() + ": " + finding)
+    private List<Row> rows(String scenario) {
+        return current.getOrDefault(scenario, List.of())
+                .getFirst()
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .map(figure -> new Row(figure, runs(against, scenario, figure), runs(current, scenario, figure)))
                 .toList();
+    }
+
+    private static List<Double> runs(Map<String, List<ObjectNode>> samples, String scenario, String figure) {
+        return samples.getOrDefault(scenario, List.of()).stream()
+                .map(it -> it.required(figure).asDouble())
+                .toList();
+    }
+
+    private static double median(List<Double> runs) {
+        return Median.of(runs.stream().mapToDouble(it -> it));
+    }
+
+    @Override
+    public List<String> lines() {
+        var lines = new ArrayList<>(List.of(setting.heading()));
+        for (String scenario : current.keySet()) {
+            lines.add(ROW.formatted(scenario, name, Build.CURRENT, "ratio", "each run"));
+            for (Row row : rows(scenario)) {
+                lines.add(ROW.formatted(
+                        "  " + row.figure(),
+                        rounded(median(row.against())),
+                        rounded(median(row.current())),
+                        Double.isFinite(row.ratio()) ? String.format(Locale.ROOT, "%.2f", row.ratio()) : "-",
+                        rounded(row.against()) + " | " + rounded(row.current())));
+            }
+        }
+        lines.addAll(findings.isEmpty() ? List.of("The consistency check passed for both builds.") : findings);
+        return lines;
+    }
+
+    private static String rounded(double value) {
+        return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%.1f", value);
+    }
+
+    private static String rounded(List<Double> values) {
+        return values.stream().map(Comparison::rounded).collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public String json() {
+        ObjectNode root = JsonNodeFactory.instance
+                .objectNode()
+                .put("setting", setting.label())
+                .put("against", name);
+        ObjectNode scenarios = root.putObject("comparison");
+        for (String scenario : current.keySet()) {
+            ObjectNode figures = scenarios.putObject(scenario);
+            for (Row row : rows(scenario)) {
+                ObjectNode values = figures.putObject(row.figure())
+                        .put("against", median(row.against()))
+                        .put("current", median(row.current()))
+                        .put("ratio", Double.isFinite(row.ratio()) ? Double.valueOf(row.ratio()) : null);
+                row.against().forEach(values.putArray("againstRuns")::add);
+                row.current().forEach(values.putArray("currentRuns")::add);
+            }
+        }
+        findings.forEach(root.putArray("findings")::add);
+        return root.toString();
+    }
+
+    @Override
+    public String page() {
+        return String.format(
+                Locale.ROOT,
+                """
+                # Comparison with %s of %s
+
+                ```text
+                %s
+                ```
+
+                ## Method
+
+                - Each build ran with its own broker and database, and was warmed up with %,d orders.
+                - The builds were measured in turn. Runs for each build and load: %s. The results are the medians.
+                - A saturated run is %,d orders over %s connections. A run at a fixed rate lasts %s s.
+                - Latency is the time from the scheduled placing of an order to the commit that confirms it.
+                - Warren's CPU time is that of the services, the approver, the broker and the database.
+                - The database delay is added once to each round trip. Only that load uses a proxy.
+
+                ## Machine
+
+                %s
+                """,
+                name,
+                TIME.format(at),
+                String.join("\n", lines()),
+                plan.warmUp(),
+                plan.runs(),
+                plan.orders(),
+                plan.connections(),
+                plan.duration().toSeconds(),
+                Machine.listed(machine));
     }
 }

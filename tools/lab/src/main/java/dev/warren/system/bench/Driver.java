@@ -42,8 +42,8 @@ import java.util.function.IntConsumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Places orders over a number of connections that are kept alive, all of them on one thread: what the driver uses, the system cannot. An order
- * that is due while every connection waits for an answer leaves late, and its time runs from when it was due.
+ * The load generator. It serves all its connections on one thread, to leave the processors to the measured system. An
+ * order that is due while every connection waits for a response is sent late, and its time counts from when it was due.
  */
 final class Driver {
     private static final long LONGEST_ANSWER_MINUTES = 10;
@@ -64,17 +64,17 @@ final class Driver {
      *
      * @throws LocalException {@code ORDER_REFUSED}, {@code NO_ANSWER}
      */
-    Placed place(Stint stint, IntConsumer progress) throws InterruptedException {
+    Placed place(Load load, IntConsumer progress) throws InterruptedException {
         EventLoopGroup thread = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
-            var placing = new Placing(stint, progress, thread.next());
+            var placing = new Placing(load, progress, thread.next());
             return placing.begun().get(LONGEST_ANSWER_MINUTES, TimeUnit.MINUTES);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof LocalException refused ? refused : noAnswer(String.valueOf(e.getCause()), e);
         } catch (TimeoutException e) {
             throw noAnswer(
                     "%s orders were not all accepted within %s min. Measure with fewer orders"
-                            .formatted(stint.orders(), LONGEST_ANSWER_MINUTES),
+                            .formatted(load.orders(), LONGEST_ANSWER_MINUTES),
                     e);
         } finally {
             thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
@@ -83,7 +83,7 @@ final class Driver {
 
     private LocalException noAnswer(String why, Exception cause) {
         return new LocalException(
-                "NO_ANSWER", "%s did not respond to an order: %s".formatted(subject.front(), why), cause);
+                "NO_ANSWER", "%s did not respond to an order: %s".formatted(subject.orderService(), why), cause);
     }
 
     /**
@@ -101,12 +101,12 @@ final class Driver {
         record Order(UUID id, long dueNanos, long acceptedNanos) {}
     }
 
-    /** The orders of one stint. One thread tells when they are due; all else happens on the thread of the connections. */
+    /** The orders of one load. One thread tells when they are due; all else happens on the thread of the connections. */
     private final class Placing {
-        private static final int TOLD_EVERY = 50;
+        private static final int PROGRESS_EVERY = 50;
         private static final int LARGEST_ANSWER = 1 << 16;
 
-        private final Stint stint;
+        private final Load load;
         private final IntConsumer progress;
         private final EventLoop thread;
         private final String keys = UUID.randomUUID().toString();
@@ -123,8 +123,8 @@ final class Driver {
         private int next;
         private long start;
 
-        Placing(Stint stint, IntConsumer progress, EventLoop thread) {
-            this.stint = stint;
+        Placing(Load load, IntConsumer progress, EventLoop thread) {
+            this.load = load;
             this.progress = progress;
             this.thread = thread;
         }
@@ -143,13 +143,16 @@ final class Driver {
                         @Override
                         protected void initChannel(Channel channel) throws SSLException {
                             var connection = new OrderConnection(channel);
-                            URI front = subject.front();
-                            if (front.getScheme().equals("https")) {
+                            URI orderService = subject.orderService();
+                            if (orderService.getScheme().equals("https")) {
                                 channel.pipeline()
                                         .addLast(SslContextBuilder.forClient()
                                                 .endpointIdentificationAlgorithm("HTTPS")
                                                 .build()
-                                                .newHandler(channel.alloc(), front.getHost(), front.getPort()));
+                                                .newHandler(
+                                                        channel.alloc(),
+                                                        orderService.getHost(),
+                                                        orderService.getPort()));
                             }
                             channel.pipeline()
                                     .addLast(
@@ -161,13 +164,15 @@ final class Driver {
                     });
             for (int n = 0; n < connections; n++) {
                 bootstrap
-                        .connect(subject.front().getHost(), subject.front().getPort())
+                        .connect(
+                                subject.orderService().getHost(),
+                                subject.orderService().getPort())
                         .sync();
             }
             Instant from = Instant.now();
             start = System.nanoTime();
-            for (int n = 0; n < stint.orders() && !placed.isDone(); n++) {
-                waitUntil(stint.pace().due(n, now()));
+            for (int n = 0; n < load.orders() && !placed.isDone(); n++) {
+                waitUntil(load.due(n, now()));
                 thread.execute(this::placeOneMore);
             }
             return placed.thenApply(nanos -> new Placed(from, nanos, accepted));
@@ -192,20 +197,16 @@ final class Driver {
             while (waiting > 0 && !idle.isEmpty()) {
                 waiting--;
                 int n = next++;
-                idle.pop()
-                        .place(
-                                requests.get(n % requests.size()),
-                                keys + "-" + n,
-                                stint.pace().due(n, now()));
+                idle.pop().place(requests.get(n % requests.size()), keys + "-" + n, load.due(n, now()));
             }
         }
 
         private void accepted(OrderConnection connection, UUID order, long due) {
             accepted.add(new Placed.Order(order, due, now()));
-            if (accepted.size() % TOLD_EVERY == 0) {
+            if (accepted.size() % PROGRESS_EVERY == 0) {
                 progress.accept(accepted.size());
             }
-            if (accepted.size() == stint.orders()) {
+            if (accepted.size() == load.orders()) {
                 placed.complete(now());
             }
             idle.add(connection);
@@ -225,10 +226,10 @@ final class Driver {
             /** Sends it; the one before must have been accepted. */
             void place(OrderRequest order, String key, long dueThen) {
                 due = dueThen;
-                ByteBuf body = Unpooled.wrappedBuffer(order.bytes());
+                ByteBuf body = Unpooled.wrappedBuffer(order.body().getBytes(StandardCharsets.UTF_8));
                 var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/orders", body);
                 request.headers()
-                        .set(HttpHeaderNames.HOST, subject.front().getAuthority())
+                        .set(HttpHeaderNames.HOST, subject.orderService().getAuthority())
                         .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
                         .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
                         .set("Idempotency-Key", key);
@@ -254,7 +255,7 @@ final class Driver {
 
             @Override
             public void channelInactive(ChannelHandlerContext context) {
-                placed.completeExceptionally(new EOFException(subject.front() + " has closed a connection"));
+                placed.completeExceptionally(new EOFException(subject.orderService() + " has closed a connection"));
             }
 
             @Override

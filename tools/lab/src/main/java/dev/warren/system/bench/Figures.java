@@ -2,8 +2,9 @@ package dev.warren.system.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.warren.system.bench.runner.CpuTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 
 /** The results of one or more runs, as a tree of names, so that the median of each figure can be taken. */
 final class Figures {
@@ -24,21 +24,21 @@ final class Figures {
     private Figures() {}
 
     static ObjectNode of(Measurement.Run run) {
-        int orders = run.closed().stint().orders();
-        double limit = run.limit().ordersPerSecond(run.work().messages() / orders);
+        int orders = run.closed().load().orders();
+        double limit = run.brokerLimit() / (run.work().messages() / orders);
         ObjectNode figures = of(run.closed())
                 .put("acceptedPerSecond", run.closed().acceptedPerSecond())
                 .put("brokerLimitOrdersPerSecond", limit)
-                .put("brokerLimitMessagesPerSecond", run.limit().confirmedPerSecond())
+                .put("brokerLimitMessagesPerSecond", run.brokerLimit())
                 .put("ratioToBrokerLimit", run.closed().ordersPerSecond() / limit);
         ObjectNode confirmed = figures.putObject("latencyMs");
         ObjectNode accepted = figures.putObject("acceptedMs");
-        run.stints().forEach(it -> {
-            confirmed.set(it.stint().name(), JSON.valueToTree(it.confirmed().millis()));
-            accepted.set(it.stint().name(), JSON.valueToTree(it.accepted().millis()));
+        run.loads().forEach(it -> {
+            confirmed.set(it.load().name(), JSON.valueToTree(it.confirmed().millis()));
+            accepted.set(it.load().name(), JSON.valueToTree(it.accepted().millis()));
         });
         ObjectNode paced = figures.putObject("cpuMsPerOrderAt");
-        run.open().forEach(it -> paced.set(it.stint().name(), of(it).get("cpuMsPerOrder")));
+        run.open().forEach(it -> paced.set(it.load().name(), of(it).get("cpuMsPerOrder")));
         ObjectNode each = figures.putObject("perOrder");
         run.work().counts().forEach((what, count) -> each.put(what, count / orders));
         ObjectNode allocated = figures.putObject("allocatedBytesPerOrder");
@@ -46,8 +46,8 @@ final class Figures {
         return figures;
     }
 
-    /** Of one stint alone. The total is of all that runs for the orders, the fakes and the driver included. */
-    static ObjectNode of(Measured closed) {
+    /** Returns the figures of one load. The total CPU time includes the fakes and the load generator. */
+    static ObjectNode of(LoadResult closed) {
         var cpu = new LinkedHashMap<>(closed.cpuMsPerOrder());
         Double others = cpu.remove(CpuTime.OTHERS);
         double total = cpu.values().stream().mapToDouble(it -> it).sum();
@@ -59,35 +59,17 @@ final class Figures {
         return others == null ? figures : figures.put("otherCpuMsPerOrder", others);
     }
 
-    static ObjectNode of(Proxied proxied) {
-        ObjectNode figures = JSON.createObjectNode().put("databaseDelayMs", proxied.delayMillis());
-        figures.set("roundTripsPerOrder", JSON.valueToTree(proxied.roundTripsPerOrder()));
-        figures.set("latencyMs", JSON.valueToTree(proxied.measured().confirmed().millis()));
-        return figures;
+    /** Returns the figures of a load through the proxies, given their round trips by service before and after it. */
+    static ObjectNode ofProxied(Duration delay, LoadResult result, Map<String, Long> before, Map<String, Long> after) {
+        ObjectNode figures = JSON.createObjectNode().put("databaseDelayMs", delay.toNanos() / 1e6);
+        ObjectNode each = figures.putObject("roundTripsPerOrder");
+        double orders = result.load().orders();
+        after.forEach((service, count) -> each.put(service, (count - before.getOrDefault(service, 0L)) / orders));
+        each.put("total", each.valueStream().mapToDouble(JsonNode::asDouble).sum());
+        return figures.set("latencyMs", JSON.valueToTree(result.confirmed().millis()));
     }
 
-    static JsonNode median(List<? extends JsonNode> all) {
-        if (!all.getFirst().isObject()) {
-            return DoubleNode.valueOf(median(all.stream().mapToDouble(JsonNode::asDouble)));
-        }
-        ObjectNode medians = JSON.createObjectNode();
-        all.getFirst()
-                .fieldNames()
-                .forEachRemaining(name -> medians.set(
-                        name, median(all.stream().map(it -> it.get(name)).toList())));
-        return medians;
-    }
-
-    /** The value in the middle; of an even number, the mean of the two that are. */
-    static double median(DoubleStream values) {
-        double[] sorted = values.sorted().toArray();
-        if (sorted.length == 0) {
-            throw new IllegalArgumentException("Cannot compute a median without values");
-        }
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-    }
-
-    /** For people. */
+    /** Formats the figures as text. */
     static List<String> lines(JsonNode figures) {
         var lines = new ArrayList<String>();
         lines.add("orders/s, closed loop");
@@ -100,11 +82,11 @@ final class Figures {
                         figures.get("brokerLimitMessagesPerSecond").asDouble()));
         lines.add(row("confirmed, % of broker's limit", figures.get("ratioToBrokerLimit"), 100, 1));
         lines.add("latency in ms, from the time an order was scheduled to be placed");
-        figures.get("latencyMs").properties().forEach(stint -> {
-            lines.add(millis(stint.getKey() + ", 202", figures.get("acceptedMs").get(stint.getKey())));
-            lines.add(millis(stint.getKey() + ", confirmed", stint.getValue()));
+        figures.get("latencyMs").properties().forEach(load -> {
+            lines.add(millis(load.getKey() + ", 202", figures.get("acceptedMs").get(load.getKey())));
+            lines.add(millis(load.getKey() + ", confirmed", load.getValue()));
         });
-        cpu(Stint.CLOSED, figures.get("cpuMsPerOrder"), lines);
+        cpu(Load.CLOSED, figures.get("cpuMsPerOrder"), lines);
         if (figures.has("otherCpuMsPerOrder")) {
             lines.add(row(CpuTime.OTHERS, figures.get("otherCpuMsPerOrder"), 1, 3) + "  (not in the total)");
         }
@@ -122,9 +104,9 @@ final class Figures {
 
     private static void proxied(JsonNode figures, List<String> lines) {
         lines.add("%s orders/s through a database proxy that adds %s ms to each round trip"
-                .formatted(Proxied.RATE, figures.get("databaseDelayMs").asDouble()));
+                .formatted(Load.PROXIED_RATE, figures.get("databaseDelayMs").asDouble()));
         lines.add(millis("latency in ms, confirmed", figures.get("latencyMs")));
-        lines.add("database round trips per order at %s orders/s".formatted(Proxied.RATE));
+        lines.add("database round trips per order at %s orders/s".formatted(Load.PROXIED_RATE));
         figures.get("roundTripsPerOrder").properties().forEach(it -> lines.add(row(it.getKey(), it.getValue(), 1, 1)));
     }
 

@@ -5,7 +5,9 @@ import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.servers.RunningProcess;
 import dev.warren.local.management.ManagementApi;
+import dev.warren.system.bench.runner.CpuTime;
 import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.ProcessLauncher;
 import dev.warren.system.rig.Program;
 import dev.warren.system.rig.ServiceProcess;
@@ -56,8 +58,17 @@ final class IsolatedSystem implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** @param folder the folder of the build's deployment */
-    static IsolatedSystem of(Setting setting, Build build, Deployment deployment, Path folder) {
+    static IsolatedSystem ofThisBuild(Home home, Setting setting) {
+        Path folder = home.local().resolve("bench");
+        return of(setting, Build.of(home), new LocalDeployment(home.project(), folder, home.programs()), folder);
+    }
+
+    static IsolatedSystem ofOtherBuild(Home home, Setting setting, Build build) {
+        Path folder = home.local().resolve("bench-against");
+        return of(setting, build, build.deployment(folder, home.programs().resolve("against")), folder);
+    }
+
+    private static IsolatedSystem of(Setting setting, Build build, Deployment deployment, Path folder) {
         return switch (setting) {
             case LIVE -> {
                 var withStock = new WithStock(deployment, build, folder);
@@ -194,7 +205,7 @@ final class IsolatedSystem implements AutoCloseable {
                         instance(ORDERS).edge(), instance(WithStock.NAME).edge())),
                 live,
                 pids,
-                Subject.USUAL_FIGURES_AGE);
+                Subject.DEFAULT_METRICS_AGE);
     }
 
     @Override

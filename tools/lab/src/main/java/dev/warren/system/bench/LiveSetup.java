@@ -6,6 +6,7 @@ import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.internal.system.Secrets;
 import dev.warren.local.stripe.StripeStandIn;
+import dev.warren.system.bench.runner.CpuTime;
 import dev.warren.system.http.Edge;
 import dev.warren.system.launcher.Approvers;
 import dev.warren.system.launcher.MailPart;

@@ -3,9 +3,12 @@ package dev.warren.system.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.local.management.ManagementApi;
-import dev.warren.system.bench.Measured.Latency;
 import dev.warren.system.bench.Work.Batches;
+import dev.warren.system.bench.runner.Latency;
+import dev.warren.system.bench.runner.Median;
 import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,66 +23,75 @@ import java.util.stream.Stream;
  * @param clock describes the source of an order's confirmation time
  * @param proxied the runs through the database proxies; none for a system that was already running
  */
-public record Measurement(
+record Measurement(
         Instant at,
         Map<String, String> machine,
-        Bench.Plan plan,
-        List<String> perfTest,
+        Plan plan,
         String clock,
         Setting setting,
         List<Run> runs,
-        List<Proxied> proxied,
-        List<String> findings) {
+        List<ObjectNode> proxied,
+        List<String> findings)
+        implements Report {
 
     /** Adds the runs through the proxies, and the findings of the consistency check. */
-    Measurement with(List<Proxied> throughProxies, List<String> found) {
-        return new Measurement(at, machine, plan, perfTest, clock, setting, runs, throughProxies, found);
+    Measurement with(List<ObjectNode> throughProxies, List<String> found) {
+        return new Measurement(at, machine, plan, clock, setting, runs, throughProxies, found);
     }
 
     ObjectNode figures() {
-        var figures = (ObjectNode) Figures.median(runs.stream().map(Figures::of).toList());
+        var figures = Median.of(runs.stream().map(Figures::of).toList());
         if (!proxied.isEmpty()) {
-            figures.set(
-                    "throughProxy",
-                    Figures.median(proxied.stream().map(Figures::of).toList()));
+            figures.set("throughProxy", Median.of(proxied));
         }
         return figures;
     }
 
-    /** The confirmations of all runs, by stint. */
+    /** The confirmations of all runs, by load. */
     Map<String, Latency> confirmed() {
-        return gathered(
-                runs.stream().flatMap(Run::stints).toList(),
-                it -> Map.of(it.stint().name(), it.confirmed()),
+        return merged(
+                runs.stream().flatMap(Run::loads).toList(),
+                it -> Map.of(it.load().name(), it.confirmed()),
                 Latency::plus);
     }
 
     Map<String, Batches> batches() {
-        return gathered(runs, run -> run.work().batches(), Batches::plus);
+        return merged(runs, run -> run.work().batches(), Batches::plus);
     }
 
-    private static <T, V> Map<String, V> gathered(
+    private static <T, V> Map<String, V> merged(
             List<T> from, Function<T, Map<String, V>> values, BinaryOperator<V> sum) {
-        var gathered = new LinkedHashMap<String, V>();
-        from.forEach(it -> values.apply(it).forEach((name, value) -> gathered.merge(name, value, sum)));
-        return gathered;
+        var merged = new LinkedHashMap<String, V>();
+        from.forEach(it -> values.apply(it).forEach((name, value) -> merged.merge(name, value, sum)));
+        return merged;
     }
 
-    /** For people. */
-    public Stream<String> lines() {
+    @Override
+    public List<String> lines() {
         return Stream.of(List.of(setting.heading()), Figures.lines(figures()), findings)
-                .flatMap(List::stream);
+                .flatMap(List::stream)
+                .toList();
     }
 
-    /** For programs, one line; nothing is rounded. */
+    @Override
     public String json() {
         return figures().put("setting", setting.label()).toString();
     }
 
-    /** Everything measured once. */
-    record Run(Measured closed, Work work, PerfTest.Limit limit, List<Measured> open, Level left) {
+    @Override
+    public String page() {
+        return new MeasurementPage(this).text();
+    }
 
-        Stream<Measured> stints() {
+    @Override
+    public void writePlots(Path folder) throws IOException {
+        Plots.write(this, folder);
+    }
+
+    /** @param brokerLimit the messages per second that the broker confirmed in PerfTest */
+    record Run(LoadResult closed, Work work, double brokerLimit, List<LoadResult> open, DataSize size) {
+
+        Stream<LoadResult> loads() {
             return Stream.concat(Stream.of(closed), open.stream());
         }
     }
@@ -90,11 +102,11 @@ public record Measurement(
      * @param messages in all queues, dead letters among them; streams are none
      * @param heap bytes that were alive in the services, all together, when each collected its old generation last
      */
-    record Level(long orders, long messages, long databases, long heap) {
+    record DataSize(long orders, long messages, long databases, long heap) {
 
         /** Blocks for a dozen round trips; counting a million orders takes a tenth of a second. */
-        static Level of(Subject subject) {
-            return new Level(
+        static DataSize of(Subject subject) {
+            return new DataSize(
                     subject.live().count("order-service", "select count(*) from orders"),
                     messages(subject),
                     SystemTopology.PARTICIPANTS.stream()

@@ -1,9 +1,7 @@
 package dev.warren.system.bench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.system.load.Orders;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -26,7 +24,9 @@ record OrderRequest(String body, Map<String, String> headers) {
                 users.stream().map(user -> headers(subject, user)).toList();
         return IntStream.range(0, Math.max(DIFFERENT_ORDERS, users.size()))
                 .mapToObj(n -> new OrderRequest(
-                        json(order(subject.setting(), users.get(n % users.size()), n)), headers.get(n % users.size())))
+                        JSON.valueToTree(order(subject.setting(), users.get(n % users.size()), n))
+                                .toString(),
+                        headers.get(n % users.size())))
                 .toList();
     }
 
@@ -51,17 +51,5 @@ record OrderRequest(String body, Map<String, String> headers) {
                         CARD);
             case ENGINE -> Orders.order(user, sku, quantity, PRICE, CARD);
         };
-    }
-
-    private static String json(Map<String, Object> order) {
-        try {
-            return JSON.writeValueAsString(order);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("An order could not be serialized as JSON", e);
-        }
-    }
-
-    byte[] bytes() {
-        return body.getBytes(StandardCharsets.UTF_8);
     }
 }

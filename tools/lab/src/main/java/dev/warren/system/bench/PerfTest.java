@@ -5,9 +5,8 @@ import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.management.ManagementApi;
-import java.io.BufferedReader;
+import dev.warren.system.bench.runner.Median;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,41 +20,44 @@ import java.util.stream.Stream;
  * Runs RabbitMQ's load generator in a separate process and virtual host. Like the services, it sends persistent,
  * confirmed messages through a quorum queue, with the same limits for confirms, prefetch and acknowledgements.
  */
-record PerfTest(Subject subject, Duration lasting) {
+record PerfTest(Subject subject, Duration duration) {
     static final String VHOST = "perf-test";
 
-    /** The weight of an event: its data, its properties and its headers. */
+    private static final Pattern SECOND = Pattern.compile("time ([0-9.]+) ?s,.*\\bconfirmed: ([0-9,.]+) msg/s");
+
+    /** The bytes of an event with its properties and headers. */
     private static final int SIZE = 800;
 
     /** Without the address of the broker, which holds its password. */
-    List<String> options() {
+    static List<String> options(Duration duration) {
         return List.of(("--quorum-queue --queue limit --flag persistent --flag mandatory --size %s --confirm 1000"
                         + " --qos 512 --multi-ack-every 256 --time %s")
-                .formatted(SIZE, lasting.toSeconds())
+                .formatted(SIZE, duration.toSeconds())
                 .split(" "));
     }
 
     /**
-     * Blocks until it has ended, some two seconds longer than it lasts.
+     * Returns the confirmed messages per second. Blocks for about two seconds more than the duration.
      *
      * @throws LocalException {@code PERF_TEST_FAILED} with its output
      */
-    Limit run(IntConsumer progress) throws IOException, InterruptedException {
+    double run(IntConsumer progress) throws IOException, InterruptedException {
         var admin = subject.live().admin();
         admin.createVhost(VHOST);
         try {
-            return limit(start(), progress);
+            return awaitRate(start(), progress);
         } finally {
             admin.deleteVhost(VHOST);
         }
     }
 
-    private Limit limit(Process process, IntConsumer progress) throws IOException, InterruptedException {
+    private double awaitRate(Process process, IntConsumer progress) throws IOException, InterruptedException {
         var lines = new ArrayList<String>();
-        try (var output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+        try (var output = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 lines.add(line);
-                progress.accept((int) lines.stream().filter(Limit::isSecond).count());
+                progress.accept(
+                        (int) lines.stream().filter(SECOND.asPredicate()).count());
             }
         } finally {
             process.destroy();
@@ -63,8 +65,8 @@ record PerfTest(Subject subject, Duration lasting) {
         if (!process.waitFor(1, TimeUnit.MINUTES) || process.exitValue() != 0) {
             throw new LocalException("PERF_TEST_FAILED", String.join("\n", lines));
         }
-        // The first seconds go by while it is compiled.
-        return Limit.of(lines.stream(), (int) lasting.toSeconds() / 3);
+        // The first third is the warm-up of its JVM.
+        return medianRate(lines.stream(), (int) duration.toSeconds() / 3);
     }
 
     private Process start() throws IOException {
@@ -75,7 +77,7 @@ record PerfTest(Subject subject, Duration lasting) {
         command.add(System.getProperty("java.class.path"));
         command.add("com.rabbitmq.perf.PerfTest");
         command.addAll(List.of("--uri", uri()));
-        command.addAll(options());
+        command.addAll(options(duration));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
@@ -91,30 +93,10 @@ record PerfTest(Subject subject, Duration lasting) {
                         VHOST);
     }
 
-    /** What a broker confirms in a second when nothing else is asked of it. */
-    record Limit(double confirmedPerSecond) {
-        private static final Pattern SECOND = Pattern.compile("time ([0-9.]+) ?s,.*\\bconfirmed: ([0-9,.]+) msg/s");
-
-        static Limit of(Stream<String> lines, int warmUp) {
-            var seconds = lines.map(SECOND::matcher)
-                    .filter(line -> line.find() && Double.parseDouble(line.group(1)) > warmUp + 0.5)
-                    .mapToDouble(line -> Double.parseDouble(line.group(2).replace(",", "")));
-            return new Limit(Figures.median(seconds));
-        }
-
-        /** Whether a line of PerfTest is about a second, and not about the whole. */
-        static boolean isSecond(String line) {
-            return SECOND.matcher(line).find();
-        }
-
-        /** The broker may have become slower or faster meanwhile. */
-        static Limit between(Limit before, Limit after) {
-            return new Limit((before.confirmedPerSecond + after.confirmedPerSecond) / 2);
-        }
-
-        /** Orders a second, if the messages of orders were all that there is to do. */
-        double ordersPerSecond(double messagesPerOrder) {
-            return confirmedPerSecond / messagesPerOrder;
-        }
+    /** Returns the median of the confirmed messages per second in PerfTest's output, after the warm-up. */
+    static double medianRate(Stream<String> lines, int warmUpSeconds) {
+        return Median.of(lines.map(SECOND::matcher)
+                .filter(line -> line.find() && Double.parseDouble(line.group(1)) > warmUpSeconds + 0.5)
+                .mapToDouble(line -> Double.parseDouble(line.group(2).replace(",", ""))));
     }
 }

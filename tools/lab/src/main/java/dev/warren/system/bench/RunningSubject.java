@@ -37,7 +37,7 @@ final class RunningSubject {
                 shop,
                 system.live(),
                 system.pids(),
-                Subject.USUAL_FIGURES_AGE);
+                Subject.DEFAULT_METRICS_AGE);
     }
 
     private static boolean customersMayOrder(Home home) {

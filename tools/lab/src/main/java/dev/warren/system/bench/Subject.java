@@ -1,11 +1,19 @@
 package dev.warren.system.bench;
 
+import dev.warren.local.errors.LocalException;
+import dev.warren.system.check.Limits;
+import dev.warren.system.check.Violation;
 import dev.warren.system.check.collect.LiveSystem;
+import dev.warren.system.check.collect.Quiescence;
+import dev.warren.system.check.collect.Shares;
 import dev.warren.system.http.Edge;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The system that is measured.
@@ -13,19 +21,21 @@ import java.util.Optional;
  * @param token an operator's, if the system asks for tokens
  * @param shop present in the live setting
  * @param pids its processes, by the names under which their CPU time is reported
- * @param figuresAge how old the figures of its broker may be
+ * @param metricsAge the longest age of its broker's metrics
  */
-public record Subject(
-        URI front,
+record Subject(
+        URI orderService,
         Optional<String> token,
         Edge users,
         Optional<LiveShop> shop,
         LiveSystem live,
         Map<String, Long> pids,
-        Duration figuresAge) {
+        Duration metricsAge) {
 
     /** By default, the broker updates its metrics every five seconds. */
-    static final Duration USUAL_FIGURES_AGE = Duration.ofSeconds(6);
+    static final Duration DEFAULT_METRICS_AGE = Duration.ofSeconds(6);
+
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     Setting setting() {
         return shop.isPresent() ? Setting.LIVE : Setting.ENGINE;
@@ -43,5 +53,26 @@ public record Subject(
                 .mapToDouble(entry ->
                         Work.Metrics.of(entry.getKey(), entry.getValue()).sum(metric))
                 .sum();
+    }
+
+    /**
+     * Waits until the shop is idle, and checks that no order was lost or handled twice.
+     *
+     * @param applies selects the violations to report
+     * @return the violations, or why the check failed, because the figures are worth reporting in either case
+     */
+    List<String> checkConsistency(Predicate<Violation> applies) {
+        var findings = new ArrayList<String>();
+        new Quiescence(live, metricsAge).await(IDLE_TIMEOUT).forEach(it -> findings.add(it.toString()));
+        try {
+            Shares.check(live, Limits.DEFAULT, it -> {
+                if (applies.test(it)) {
+                    findings.add(it.toString());
+                }
+            });
+        } catch (LocalException e) {
+            findings.add(e.getMessage());
+        }
+        return findings;
     }
 }

@@ -60,7 +60,6 @@ final class IsolatedShop implements AutoCloseable {
         }
         // They are empty, because up imports the definitions and creates the databases.
         servers = IsolatedServers.in(home.local(), real.programs(), List.of());
-        servers.beforeClose(library::close);
         servers.beforeClose(this::endServices);
     }
 

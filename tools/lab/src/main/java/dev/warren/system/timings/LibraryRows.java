@@ -1,5 +1,6 @@
 package dev.warren.system.timings;
 
+import dev.warren.system.bench.contest.ContestantProcess;
 import dev.warren.system.timings.Row.Stage;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,10 +19,13 @@ final class LibraryRows {
 
     private static Row row(String program, String operation) {
         return new Row("Library, %s: %s".formatted(program, operation), Stage.LAST, "100 items", inputs -> {
-            LibraryProgram library = inputs.data.shop.library;
-            library.switchTo(program);
+            ContestantProcess process = inputs.data.shop.library.switchTo(program);
             String command = operation + " " + inputs.bySize(1, StoredData.MANY_ITEMS);
-            return () -> library.perform(command);
+            return () -> {
+                LibraryProgram.requireDone(process.ask(command));
+                // An operation has no response whose size could be reported.
+                return 0;
+            };
         });
     }
 }

@@ -1,7 +1,8 @@
 package dev.warren.system.timings;
 
+import dev.warren.system.bench.runner.Median;
+import dev.warren.system.bench.runner.Runner;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -13,17 +14,19 @@ record Timing(double millis, int bytes) {
 
     /** Repeats a fast call for 150 ms, a slower one eleven times, and one as slow as a command three times. */
     static Timing of(Callable<Callable<Integer>> preparation) throws Exception {
-        var nanos = new ArrayList<Long>();
-        int bytes = 0;
         long start = System.nanoTime();
-        while (nanos.size() < 3 || System.nanoTime() - start < (nanos.size() < 11 ? SLOW_CALLS : FAST_CALLS)) {
-            Callable<Integer> call = preparation.call();
-            long before = System.nanoTime();
-            bytes = call.call();
-            nanos.add(System.nanoTime() - before);
-        }
+        var runner = new Runner<Callable<Callable<Integer>>, Timing>(
+                List.of(preparation),
+                calls -> calls < 3 || System.nanoTime() - start < (calls < 11 ? SLOW_CALLS : FAST_CALLS));
+        List<Timing> calls = runner.measure("call", it -> ofOneCall(it.call()));
         // The first half is the warm-up. Of three calls, the median leaves out a cold first one.
-        List<Long> warm = nanos.stream().skip((nanos.size() - 2) / 2).sorted().toList();
-        return new Timing(warm.get(warm.size() / 2) / 1e6, bytes);
+        double millis = Median.of(calls.stream().skip((calls.size() - 2) / 2).mapToDouble(Timing::millis));
+        return new Timing(millis, calls.getLast().bytes());
+    }
+
+    private static Timing ofOneCall(Callable<Integer> call) throws Exception {
+        long start = System.nanoTime();
+        int bytes = call.call();
+        return new Timing((System.nanoTime() - start) / 1e6, bytes);
     }
 }

@@ -58,7 +58,7 @@ class DriverTest {
             accept(exchange);
         });
 
-        var placed = driver.place(Stint.closed("closed loop", 100), progress::set);
+        var placed = driver.place(Load.closed("closed loop", 100), progress::set);
 
         assertThat(requests).hasValue(100);
         assertThat(keys).hasSize(100);
@@ -78,7 +78,7 @@ class DriverTest {
             accept(exchange);
         });
 
-        var placed = driver.place(Stint.open(20, Duration.ofSeconds(1)), progress -> {});
+        var placed = driver.place(Load.open(20, Duration.ofSeconds(1)), progress -> {});
 
         assertThat(placed.orders()).hasSize(20);
         var second = placed.orders().get(1);
@@ -92,7 +92,7 @@ class DriverTest {
     void an_order_that_is_refused_ends_it_with_the_reason() throws Exception {
         var driver = driver(2, exchange -> answer(exchange, 503, "{\"code\":\"OUTBOX_FULL\"}"));
 
-        assertThatThrownBy(() -> driver.place(Stint.closed("closed loop", 10), progress -> {}))
+        assertThatThrownBy(() -> driver.place(Load.closed("closed loop", 10), progress -> {}))
                 .isInstanceOf(LocalException.class)
                 .hasMessageContainingAll("ORDER_REFUSED", "202", "503", "OUTBOX_FULL");
     }
@@ -105,7 +105,7 @@ class DriverTest {
             accept(exchange);
         });
 
-        driver.place(Stint.open(10, Duration.ofSeconds(1)), progress -> {});
+        driver.place(Load.open(10, Duration.ofSeconds(1)), progress -> {});
 
         assertThat(ports).hasSize(10);
     }
@@ -114,7 +114,7 @@ class DriverTest {
     void a_connection_that_breaks_ends_it() throws Exception {
         var driver = driver(1, HttpExchange::close);
 
-        assertThatThrownBy(() -> driver.place(Stint.closed("closed loop", 10), progress -> {}))
+        assertThatThrownBy(() -> driver.place(Load.closed("closed loop", 10), progress -> {}))
                 .isInstanceOf(LocalException.class)
                 .hasMessageContainingAll("NO_ANSWER", "has closed a connection");
     }
@@ -142,7 +142,7 @@ class DriverTest {
             accept(exchange);
         });
 
-        driver.place(Stint.closed("closed loop", 6), progress -> {});
+        driver.place(Load.closed("closed loop", 6), progress -> {});
 
         assertThat(seen)
                 .containsExactlyInAnyOrderElementsOf(users.stream()
@@ -159,8 +159,8 @@ class DriverTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/orders", orders);
         server.start();
-        var front = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var subject = new Subject(front, Optional.empty(), null, shop, null, Map.of(), Duration.ZERO);
+        var orderService = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var subject = new Subject(orderService, Optional.empty(), null, shop, null, Map.of(), Duration.ZERO);
         return new Driver(subject, connections, users);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.warren.system.bench.PerfTest.Limit;
+import dev.warren.system.bench.runner.Median;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,10 +21,9 @@ class FiguresTest {
 
     @Test
     void of_several_runs_each_figure_is_the_median() {
-        var median =
-                Figures.median(Stream.of(Samples.run(100, 10_000), Samples.run(300, 30_000), Samples.run(200, 40_000))
-                        .map(Figures::of)
-                        .toList());
+        var median = Median.of(Stream.of(Samples.run(100, 10_000), Samples.run(300, 30_000), Samples.run(200, 40_000))
+                .map(Figures::of)
+                .toList());
         assertThat(median.get("ordersPerSecond").asDouble()).isEqualTo(200);
         assertThat(median.get("brokerLimitMessagesPerSecond").asDouble()).isEqualTo(30_000);
         assertThat(median.get("ratioToBrokerLimit").asDouble()).isEqualTo(0.06, within(1e-9));
@@ -33,14 +32,13 @@ class FiguresTest {
 
     @Test
     void the_median_of_an_even_number_is_between_the_two_in_the_middle() {
-        assertThat(Figures.median(DoubleStream.of(4, 1, 3, 100))).isEqualTo(3.5);
-        assertThatThrownBy(() -> Figures.median(DoubleStream.of()))
-                .hasMessage("Cannot compute a median without values");
+        assertThat(Median.of(DoubleStream.of(4, 1, 3, 100))).isEqualTo(3.5);
+        assertThatThrownBy(() -> Median.of(DoubleStream.of())).hasMessage("Cannot compute a median without values");
     }
 
     @Test
     void the_limit_is_the_median_second_after_the_warm_up() {
-        var limit = Limit.of(
+        var limit = PerfTest.medianRate(
                 Stream.of(
                         "id: test-105001-123, starting consumer #0",
                         second(1, 3_000),
@@ -51,18 +49,12 @@ class FiguresTest {
                         "id: test-105001-123, sending rate avg: 21002 msg/s"),
                 1);
 
-        assertThat(limit.confirmedPerSecond()).isEqualTo(30_000);
-        assertThat(limit.ordersPerSecond(6)).isEqualTo(5_000);
-    }
-
-    @Test
-    void before_and_after_count_alike() {
-        assertThat(Limit.between(new Limit(20_000), new Limit(30_000))).isEqualTo(new Limit(25_000));
+        assertThat(limit).isEqualTo(30_000);
     }
 
     @Test
     void a_run_in_which_nothing_was_confirmed_has_no_limit() {
-        assertThatThrownBy(() -> Limit.of(Stream.of("Main thread caught exception"), 0))
+        assertThatThrownBy(() -> PerfTest.medianRate(Stream.of("Main thread caught exception"), 0))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

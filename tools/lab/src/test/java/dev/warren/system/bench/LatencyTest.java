@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.warren.system.bench.Driver.Placed;
-import dev.warren.system.bench.Measured.Latency;
-import dev.warren.system.bench.Stint.Pace;
+import dev.warren.system.bench.runner.Latency;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ class LatencyTest {
     private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
 
     @Test
-    void percentiles_are_told_in_milliseconds_to_a_part_in_a_thousand() {
+    void percentiles_are_reported_in_milliseconds_to_a_part_in_a_thousand() {
         var latency = millis(LongStream.rangeClosed(1, 1_000));
 
         assertThat(latency.millis()).containsOnlyKeys("p50", "p90", "p99", "p99.9", "max");
@@ -39,13 +39,13 @@ class LatencyTest {
 
     @Test
     void an_order_that_left_late_took_as_long_as_it_was_late() {
-        var stint = new Stint("10 orders/s", Pace.open(10), 2);
-        var punctual = new Placed.Order(UUID.randomUUID(), stint.pace().due(0, 0), ms(5));
+        var load = new Load("10 orders/s", 10, 2);
+        var punctual = new Placed.Order(UUID.randomUUID(), load.due(0, 0), ms(5));
         // Due after 100 ms, it left after 900 because every connection waited for an answer.
-        var late = new Placed.Order(UUID.randomUUID(), stint.pace().due(1, ms(900)), ms(910));
+        var late = new Placed.Order(UUID.randomUUID(), load.due(1, ms(900)), ms(910));
 
-        var measured = Measured.of(
-                stint,
+        var measured = LoadResult.of(
+                load,
                 new Placed(NOON, ms(910), List.of(punctual, late)),
                 Map.of(punctual.id(), NOON.plusMillis(20), late.id(), NOON.plusMillis(950)),
                 Map.of());
@@ -59,8 +59,8 @@ class LatencyTest {
     void throughput_counts_until_the_last_answer_and_until_the_last_confirmation() {
         var order = new Placed.Order(UUID.randomUUID(), 0, ms(250));
 
-        var measured = Measured.of(
-                Stint.closed("closed loop", 1),
+        var measured = LoadResult.of(
+                Load.closed("closed loop", 1),
                 new Placed(NOON, ms(250), List.of(order)),
                 Map.of(order.id(), NOON.plusMillis(500)),
                 Map.of("broker", 1.0));
@@ -72,11 +72,11 @@ class LatencyTest {
 
     @Test
     void orders_of_an_open_loop_are_due_however_long_the_answers_take() {
-        var pace = Pace.open(500);
+        var open = Load.open(500, Duration.ofSeconds(2));
 
-        assertThat(pace.due(0, ms(70))).isZero();
-        assertThat(pace.due(500, 0)).isEqualTo(ms(1_000));
-        assertThat(Pace.CLOSED.due(500, ms(70))).isEqualTo(ms(70));
+        assertThat(open.due(0, ms(70))).isZero();
+        assertThat(open.due(500, 0)).isEqualTo(ms(1_000));
+        assertThat(Load.closed(Load.CLOSED, 1_000).due(500, ms(70))).isEqualTo(ms(70));
     }
 
     private static Latency millis(LongStream millis) {

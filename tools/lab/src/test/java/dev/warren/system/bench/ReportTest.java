@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.warren.system.bench.runner.CpuTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class ReportTest {
     }
 
     @Test
-    void people_read_the_same_and_what_does_not_balance() {
+    void the_text_has_the_same_figures_and_the_findings() {
         assertThat(Samples.measurement(List.of(LOST)).lines())
                 .anyMatch(line -> line.matches(" *confirmed +600"))
                 .anyMatch(line -> line.matches(" *confirmed, % of broker's limit +15\\.0"))
@@ -47,7 +48,7 @@ class ReportTest {
 
     @Test
     void the_page_has_its_plots_beside_it(@TempDir Path results) throws Exception {
-        Path page = new Report(Samples.measurement(List.of())).write(results);
+        Path page = Samples.measurement(List.of()).write(results);
 
         assertThat(page).isEqualTo(results.resolve("2026-11-22T120000Z/report.md"));
         assertThat(page)
@@ -64,8 +65,8 @@ class ReportTest {
     }
 
     @Test
-    void the_page_says_that_the_books_did_not_balance() {
-        assertThat(new Report(Samples.measurement(List.of(LOST))).text())
+    void the_page_reports_a_failed_consistency_check() {
+        assertThat(Samples.measurement(List.of(LOST)).page())
                 .contains("**The consistency check failed or could not be completed.**", LOST);
     }
 }

@@ -1,11 +1,10 @@
 package dev.warren.system.bench;
 
-import dev.warren.system.bench.Bench.Plan;
-import dev.warren.system.bench.Measured.Latency;
-import dev.warren.system.bench.Measurement.Level;
+import dev.warren.system.bench.Measurement.DataSize;
 import dev.warren.system.bench.Measurement.Run;
-import dev.warren.system.bench.PerfTest.Limit;
 import dev.warren.system.bench.Work.Batches;
+import dev.warren.system.bench.runner.CpuTime;
+import dev.warren.system.bench.runner.Latency;
 import dev.warren.system.launcher.StripePart;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Measurements that nobody has made. */
+/** Invented measurements. */
 final class Samples {
     private static final int ORDERS = 1_000;
     private static final Latency FIVE_MILLIS = Latency.ofNanos(LongStream.of(5_000_000));
@@ -27,13 +26,12 @@ final class Samples {
                 Instant.parse("2026-11-22T12:00:00Z"),
                 Map.of("processors", "2 × abacus"),
                 new Plan(500, ORDERS, 50, 64, List.of(50), Duration.ofSeconds(20), Duration.ofSeconds(9), 1),
-                List.of("--quorum-queue"),
                 "its commit",
                 Setting.LIVE,
                 List.of(run(600, 24_000)),
-                List.of(Proxied.of(
+                List.of(Figures.ofProxied(
                         Duration.ofMillis(1),
-                        measured(Stint.open(10, Duration.ofSeconds(20)), 10),
+                        measured(Load.open(10, Duration.ofSeconds(20)), 10),
                         Map.of("order-service", 100L),
                         Map.of("order-service", 3_700L))),
                 findings);
@@ -46,17 +44,17 @@ final class Samples {
         counts.put(Work.STATEMENTS, 2.5 * ORDERS);
         var sizes = new TreeMap<>(Map.of(1.0, 10.0, Double.POSITIVE_INFINITY, 40.0));
         return new Run(
-                measured(Stint.closed(Stint.CLOSED, ORDERS), ordersPerSecond),
+                measured(Load.closed(Load.CLOSED, ORDERS), ordersPerSecond),
                 new Work(
                         counts,
                         Map.of("order-service", 1024.0 * ORDERS),
                         Map.of("order-service", new Batches(40, 400, sizes))),
-                new Limit(limit),
-                List.of(measured(Stint.open(50, Duration.ofSeconds(20)), 50)),
-                new Level(1_500, 0, 20 << 20, 90 << 20));
+                limit,
+                List.of(measured(Load.open(50, Duration.ofSeconds(20)), 50)),
+                new DataSize(1_500, 0, 20 << 20, 90 << 20));
     }
 
-    private static Measured measured(Stint stint, double ordersPerSecond) {
+    private static LoadResult measured(Load load, double ordersPerSecond) {
         var cpu = new LinkedHashMap<String, Double>();
         cpu.put("order-service", 1.25);
         cpu.put("stock", 0.75);
@@ -64,6 +62,6 @@ final class Samples {
         cpu.put(CpuTime.MAIL_SERVER, 0.5);
         cpu.put(CpuTime.DRIVER, 0.5);
         cpu.put(CpuTime.OTHERS, 9.0);
-        return new Measured(stint, 700, ordersPerSecond, FIVE_MILLIS, FIVE_MILLIS, cpu);
+        return new LoadResult(load, 700, ordersPerSecond, FIVE_MILLIS, FIVE_MILLIS, cpu);
     }
 }

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.fixtures.NeedsLocalNode;
-import dev.warren.system.bench.Bench.Consistency;
-import dev.warren.system.bench.Bench.Plan;
-import dev.warren.system.bench.Bench.Progress;
 import dev.warren.system.check.collect.LiveSystem;
 import dev.warren.system.rig.Broker;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
+import dev.warren.system.rig.TcpProxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The short form of {@code ./warren bench --running}: all of it, with figures that mean nothing. */
+/** The short form of {@code ./warren bench --running}: every step, with too few orders for meaningful figures. */
 @ExtendWith(SharedRig.class)
 @Tag("slow")
 @EnabledIfSystemProperty(named = "warren.benchmark", matches = "true", disabledReason = "it runs a benchmark")
@@ -35,19 +32,19 @@ class BenchIT {
             new Plan(20, 200, 10, 8, List.of(100), Duration.ofSeconds(1), Duration.ofSeconds(2), 1);
 
     @Test
-    void measures_a_running_system_and_leaves_its_books_in_balance(Rig rig) throws Exception {
-        var measurement = new Bench(SHORT, new Silent()).of(subject(rig, rig.live()));
-        System.out.println(String.join("\n", measurement.lines().toList()));
+    void measures_a_running_system_and_leaves_it_consistent(Rig rig) throws Exception {
+        var measurement = new Bench(SHORT, Duration.ZERO, new ProgressBars("")).ofRunning(subject(rig, rig.live()));
+        System.out.println(String.join("\n", measurement.lines()));
 
         assertThat(measurement.findings()).isEmpty();
         var figures = measurement.figures();
-        // Others may have said something late.
+        // Earlier tests may still publish a few events.
         assertThat(figures.get("perOrder").get(Work.MESSAGES).asDouble()).isEqualTo(6, within(0.1));
         assertThat(figures.get("perOrder").get(Work.DELIVERIES).asDouble()).isEqualTo(5, within(0.1));
         assertThat(figures.get("perOrder").get(Work.TRANSACTIONS).asDouble()).isPositive();
-        var left = measurement.runs().getFirst().left();
-        assertThat(left.orders()).isGreaterThanOrEqualTo(20 + 200 + 100);
-        assertThat(left.databases()).isPositive();
+        var size = measurement.runs().getFirst().size();
+        assertThat(size.orders()).isGreaterThanOrEqualTo(20 + 200 + 100);
+        assertThat(size.databases()).isPositive();
         assertThat(figures.get("ratioToBrokerLimit").asDouble()).isPositive().isFinite();
         assertThat(figures.get("latencyMs").fieldNames()).toIterable().containsExactly("closed loop", "100 orders/s");
         assertThat(figures.at("/latencyMs/100 orders~1s/p50").asDouble()).isPositive();
@@ -65,35 +62,36 @@ class BenchIT {
 
     @Test
     void measures_what_a_system_costs_at_rest(Rig rig) throws Exception {
-        Rest rest = Rest.of(subject(rig, rig.live()), Duration.ofSeconds(1));
-        assertThat(rest.cores())
+        IdleUsage usage = IdleUsage.of(subject(rig, rig.live()), Duration.ofSeconds(1));
+        assertThat(usage.cores())
                 .containsKeys("order-service", "broker", "database")
                 .hasSize(6);
-        assertThat(rest.residentMebibytes()).isBetween(100L, 4_000L);
-        assertThat(rest.held().get("connections to the database")).isGreaterThanOrEqualTo(4);
-        assertThat(rest.held().get("MiB resident in the broker")).isPositive();
-        assertThat(rest.held().get("KiB in the outboxes")).isPositive();
+        assertThat(usage.residentMebibytes()).isBetween(100L, 4_000L);
+        assertThat(usage.held().get("connections to the database")).isGreaterThanOrEqualTo(4);
+        assertThat(usage.held().get("MiB resident in the broker")).isPositive();
+        assertThat(usage.held().get("KiB in the outboxes")).isPositive();
     }
 
     @Test
-    void books_that_cannot_be_read_are_a_finding_and_not_the_end_of_what_was_measured(Rig rig) {
+    void an_unreadable_journal_is_a_finding_and_does_not_discard_the_results(Rig rig) {
         var live = rig.live();
-        var nobody = new ConnectionFactory();
-        nobody.setPort(1);
-        var unreadable = new LiveSystem(
-                live.participants(),
-                live.databases(),
-                live.admin(),
-                live.vhost(),
-                nobody,
-                live.mails(),
-                live.stripe(),
-                live.edges(),
-                live.pids());
+        try (var proxy = TcpProxy.to(rig.broker().port())) {
+            proxy.cut();
+            var unreadable = new LiveSystem(
+                    live.participants(),
+                    live.databases(),
+                    live.admin(),
+                    live.vhost(),
+                    live.admin().connections("127.0.0.1", proxy.port(), live.vhost()),
+                    live.mails(),
+                    live.stripe(),
+                    live.edges(),
+                    live.pids());
 
-        assertThat(Consistency.check(subject(rig, unreadable)))
-                .singleElement(STRING)
-                .contains("the journal cannot be read");
+            assertThat(subject(rig, unreadable).checkConsistency(_ -> true))
+                    .singleElement(STRING)
+                    .contains("the journal cannot be read");
+        }
     }
 
     private static Subject subject(Rig rig, LiveSystem live) {
@@ -111,13 +109,5 @@ class BenchIT {
                 live,
                 pids,
                 Broker.FIGURES_AGE);
-    }
-
-    private static final class Silent implements Progress {
-        @Override
-        public void begins(String what, int steps) {}
-
-        @Override
-        public void done(int steps) {}
     }
 }

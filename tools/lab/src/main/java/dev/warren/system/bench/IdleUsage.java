@@ -2,6 +2,7 @@ package dev.warren.system.bench;
 
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.management.ManagementApi;
+import dev.warren.system.bench.runner.CpuTime;
 import dev.warren.system.topology.SystemTopology;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,44 +17,44 @@ import java.util.Map;
  * @param residentMebibytes of all services together
  * @param held what load must not leave behind, by what is counted
  */
-record Rest(Map<String, Double> cores, double transactionsPerSecond, long residentMebibytes, Map<String, Long> held) {
+record IdleUsage(
+        Map<String, Double> cores, double transactionsPerSecond, long residentMebibytes, Map<String, Long> held) {
 
     private static final String OTHER_SESSIONS = """
             select count(*) from pg_stat_activity
             where datname = current_database() and usename is not null and pid <> pg_backend_pid()""";
 
-    /** Blocks for so long. */
-    static Rest of(Subject subject, Duration time) throws InterruptedException {
+    static IdleUsage of(Subject subject, Duration time) throws InterruptedException {
         long transactions = sum(subject, Work.COUNTS_TRANSACTIONS);
         var before = CpuTime.of(subject.pids());
         Thread.sleep(time);
         // Milliseconds for each millisecond.
-        var cores = CpuTime.of(subject.pids()).perOrderSince(before, Math.toIntExact(time.toMillis()));
+        var cores = CpuTime.of(subject.pids()).millisPerUnitSince(before, Math.toIntExact(time.toMillis()));
         cores.keySet().retainAll(subject.pids().keySet());
         double perSecond = (sum(subject, Work.COUNTS_TRANSACTIONS) - transactions) / (double) time.toSeconds();
         long resident = SystemTopology.PARTICIPANTS.stream()
                 .mapToLong(service -> residentKibibytes(subject, service.name()))
                 .sum();
-        return new Rest(cores, perSecond, resident >> 10, held(subject));
+        return new IdleUsage(cores, perSecond, resident >> 10, held(subject));
     }
 
     private static Map<String, Long> held(Subject subject) {
-        var level = Measurement.Level.of(subject);
+        var size = Measurement.DataSize.of(subject);
         String connections = "vhosts/%s/connections"
                 .formatted(ManagementApi.encoded(subject.live().vhost()));
         var held = new LinkedHashMap<String, Long>();
-        held.put("MiB left by their last full GC", level.heap() >> 20);
+        held.put("MiB left by their last full GC", size.heap() >> 20);
         held.put("MiB resident in the broker", residentKibibytes(subject, "broker") >> 10);
         held.put("connections to the database", sum(subject, OTHER_SESSIONS));
         held.put("connections to the broker", (long)
                 subject.live().admin().get(connections).size());
-        held.put("messages in queues", level.messages());
+        held.put("messages in queues", size.messages());
         held.put("KiB in the outboxes", sum(subject, "select pg_total_relation_size('outbox')") >> 10);
-        held.put("MiB in the databases", level.databases() >> 20);
+        held.put("MiB in the databases", size.databases() >> 20);
         return held;
     }
 
-    /** Of all processes whose name begins so. */
+    /** Sums all processes whose name has this prefix. */
     private static long residentKibibytes(Subject subject, String name) {
         return subject.pids().entrySet().stream()
                 .filter(it -> it.getKey().startsWith(name))
@@ -62,10 +63,10 @@ record Rest(Map<String, Double> cores, double transactionsPerSecond, long reside
                 .sum();
     }
 
-    /** Over the databases of all services. */
-    private static long sum(Subject subject, String question) {
+    /** Sums a query over the databases of all services. */
+    private static long sum(Subject subject, String query) {
         return SystemTopology.PARTICIPANTS.stream()
-                .mapToLong(it -> subject.live().count(it.name(), question))
+                .mapToLong(it -> subject.live().count(it.name(), query))
                 .sum();
     }
 

@@ -1,16 +1,19 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import dev.warren.local.errors.LocalException;
 import java.util.List;
 
 /**
- * A publishing contestant.
+ * A contestant's program.
  *
  * @param module its module in {@code tools/contest}
  */
 record ContestEntry(String name, String module, String mainClass) {
 
-    private static final List<ContestEntry> ALL = List.of(
+    /** The consuming contestant to which the others are compared. */
+    static final String BASELINE = "spring-amqp";
+
+    private static final List<ContestEntry> PUBLISHING = List.of(
             new ContestEntry("by-hand", "by-hand", "ByHand"),
             new ContestEntry("warren", "warren", "WithWarren"),
             new ContestEntry("warren-starter", "warren-spring-boot", "WithWarrenStarter"),
@@ -21,9 +24,14 @@ record ContestEntry(String name, String module, String mainClass) {
             new ContestEntry("namastack", "namastack", "WithNamastack"),
             new ContestEntry("transaction-outbox", "transaction-outbox", "WithTransactionOutbox"));
 
-    /** @throws LocalException {@code BAD_OPTION} if there is no such contestant */
-    static ContestEntry named(String name) {
-        return ALL.stream()
+    static final List<ContestEntry> CONSUMING = List.of(
+            new ContestEntry(BASELINE, "spring-amqp", "SpringAmqpConsumer"),
+            new ContestEntry("warren", "warren", "WarrenConsumer"),
+            new ContestEntry("warren-starter", "warren-spring-boot", "WarrenStarterConsumer"));
+
+    /** @throws LocalException {@code BAD_OPTION} if there is no such publishing contestant */
+    static ContestEntry publishing(String name) {
+        return PUBLISHING.stream()
                 .filter(it -> it.name.equals(name))
                 .findFirst()
                 .orElseThrow(() -> new LocalException(
@@ -31,6 +39,8 @@ record ContestEntry(String name, String module, String mainClass) {
                         "--contestants contains \"%s\"; choose from %s"
                                 .formatted(
                                         name,
-                                        ALL.stream().map(ContestEntry::name).toList())));
+                                        PUBLISHING.stream()
+                                                .map(ContestEntry::name)
+                                                .toList())));
     }
 }

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class ConsumingTable {
         lines.add("|---|---:|---|---:|---:|---:|---|");
         for (var scenario : ConsumingScenario.values()) {
             var contestants = figures.path(scenario.name());
-            double baseline = rate(contestants.path(ConsumingContest.BASELINE));
+            double baseline = rate(contestants.path(ContestEntry.BASELINE));
             contestants.properties().forEach(it -> lines.add(row(scenario, it.getKey(), it.getValue(), baseline)));
         }
         lines.add("");

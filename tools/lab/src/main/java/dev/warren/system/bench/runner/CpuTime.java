@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.runner;
 
 import dev.warren.system.launcher.StripePart;
 import java.io.IOException;
@@ -11,24 +11,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** CPU time that processes have used since they started, with everything they have started themselves. Immutable. */
-record CpuTime(Map<String, Duration> used) {
+public record CpuTime(Map<String, Duration> used) {
 
-    static final String BROKER = "broker";
-    static final String DATABASE = "database";
+    public static final String BROKER = "broker";
+    public static final String DATABASE = "database";
 
-    static final String MAIL_SERVER = "mail sink";
+    public static final String MAIL_SERVER = "mail sink";
 
     /** The sum of the services, the approver, the broker and the database. */
-    static final String WARREN = "warren";
+    public static final String WARREN = "warren";
 
     /** The sum of the processes that replace outside systems. */
-    static final String FAKES = "fakes";
+    public static final String FAKES = "fakes";
 
     /** This process, without its children, which are counted separately. */
-    static final String DRIVER = "driver";
+    public static final String DRIVER = "driver";
 
     /** The rest of this machine, if the operating system reports it. */
-    static final String OTHERS = "everything else on this machine";
+    public static final String OTHERS = "everything else on this machine";
 
     /** Linux reports 100 ticks per second to user programs, whatever its own tick rate is. */
     private static final long TICK_MILLIS = 10;
@@ -38,7 +38,7 @@ record CpuTime(Map<String, Duration> used) {
     private static final int IDLE = 4;
     private static final int WAITING = 5;
 
-    static CpuTime of(Map<String, Long> pids) {
+    public static CpuTime of(Map<String, Long> pids) {
         var used = new LinkedHashMap<String, Duration>();
         pids.forEach((name, pid) -> used.put(name, ofAll(pid)));
         used.put(DRIVER, ofOne(ProcessHandle.current()));
@@ -47,16 +47,16 @@ record CpuTime(Map<String, Duration> used) {
         return new CpuTime(used);
     }
 
-    /** Milliseconds used since an earlier reading, for each of a number of orders. */
-    Map<String, Double> perOrderSince(CpuTime earlier, int orders) {
+    /** Returns the milliseconds used since an earlier reading, divided by a number of orders or other units. */
+    public Map<String, Double> millisPerUnitSince(CpuTime earlier, int units) {
         var each = new LinkedHashMap<String, Double>();
         used.forEach(
-                (name, now) -> each.put(name, now.minus(earlier.used.get(name)).toNanos() / 1e6 / orders));
+                (name, now) -> each.put(name, now.minus(earlier.used.get(name)).toNanos() / 1e6 / units));
         return each;
     }
 
     /** Returns {@link #WARREN}, {@link #FAKES}, or the name itself for the load generator and the rest of the machine. */
-    static String groupOf(String process) {
+    public static String groupOf(String process) {
         return switch (process) {
             case MAIL_SERVER, StripePart.NAME -> FAKES;
             case DRIVER, OTHERS -> process;
@@ -64,7 +64,7 @@ record CpuTime(Map<String, Duration> used) {
         };
     }
 
-    static double sumOf(String group, Map<String, Double> byProcess) {
+    public static double sumOf(String group, Map<String, Double> byProcess) {
         return byProcess.entrySet().stream()
                 .filter(it -> groupOf(it.getKey()).equals(group))
                 .mapToDouble(Map.Entry::getValue)

@@ -1,15 +1,11 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.admin.WritingCommand;
 import dev.warren.system.launcher.Home;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -102,38 +98,33 @@ public final class ContestCommand extends WritingCommand {
     private boolean json;
 
     @Override
-    public Integer call() throws IOException, SQLException {
+    public Integer call() throws Exception {
         atLeast(1, "--rounds", rounds);
         atLeast(1, "--warm-up", warmUp);
-        if (consuming) {
-            measureConsuming();
-        } else {
-            measurePublishing();
+        JsonNode figures = consuming ? measureConsuming() : measurePublishing();
+        (consuming ? ConsumingTable.lines(figures) : PublishingContest.lines(figures)).forEach(out()::println);
+        if (json) {
+            out().println(figures);
         }
         return 0;
     }
 
-    private void measureConsuming() throws IOException, SQLException {
+    private JsonNode measureConsuming() throws Exception {
         for (String option : PUBLISHING_OPTIONS) {
             if (isGiven(option)) {
                 throw new LocalException(
                         "BAD_OPTION", "%s applies only to publishing; remove it or --consuming".formatted(option));
             }
         }
-        JsonNode figures;
         try (var servers = new ContestServers(Home.here())) {
-            figures = new ConsumingContest(servers, shortRun, this::progress)
+            return new ConsumingContest(servers, shortRun, this::progress)
                     .run(
                             shortRun && !isGiven("--rounds") ? 1 : rounds,
                             Duration.ofSeconds(shortRun && !isGiven("--warm-up") ? 0 : warmUp));
         }
-        ConsumingTable.lines(figures).forEach(out()::println);
-        if (json) {
-            out().println(figures);
-        }
     }
 
-    private void measurePublishing() throws IOException, SQLException {
+    private JsonNode measurePublishing() throws Exception {
         if (shortRun) {
             throw new LocalException(
                     "BAD_OPTION",
@@ -142,20 +133,11 @@ public final class ContestCommand extends WritingCommand {
         }
         atLeast(1, "--seconds", seconds);
         rates.forEach(rate -> atLeast(1, "--rates", rate));
-        var entries = contestants.stream().distinct().map(ContestEntry::named).toList();
-        PrintWriter out = out();
-        JsonNode figures;
-        try (var contest = new Contest(Home.here(), entries)) {
-            figures = contest.run(rounds, Duration.ofSeconds(warmUp), rates, seconds, this::progress);
-        }
-        out.println("Throughput (range), CPU-ms per event by process, and milliseconds from commit to delivery at"
-                + " each rate (p50 / p99)");
-        figures.properties().forEach(it -> out.println(row(it.getKey(), it.getValue())));
-        figures.properties()
-                .forEach(it -> out.println(
-                        ContestWarmUp.line(it.getKey(), it.getValue().path("warmUp"))));
-        if (json) {
-            out.println(figures);
+        var entries =
+                contestants.stream().distinct().map(ContestEntry::publishing).toList();
+        try (var servers = new ContestServers(Home.here())) {
+            return new PublishingContest(entries, rates, seconds, this::progress)
+                    .run(servers, rounds, Duration.ofSeconds(warmUp));
         }
     }
 
@@ -166,28 +148,5 @@ public final class ContestCommand extends WritingCommand {
     private void progress(String line) {
         err().println(line);
         err().flush();
-    }
-
-    private static String row(String contestant, JsonNode figures) {
-        var row = new StringBuilder(String.format(
-                Locale.ROOT,
-                "%-18s %6.0f events/s (%.0f to %.0f)",
-                contestant,
-                figures.path("eventsPerSecond").asDouble(),
-                figures.at("/eventsPerSecondRange/0").asDouble(),
-                figures.at("/eventsPerSecondRange/1").asDouble()));
-        figures.path("cpuMsPerEvent")
-                .properties()
-                .forEach(it -> row.append(String.format(
-                        Locale.ROOT, "  %s %.3f", it.getKey(), it.getValue().asDouble())));
-        figures.path("latencyMs")
-                .properties()
-                .forEach(it -> row.append(String.format(
-                        Locale.ROOT,
-                        "  %s %.1f / %.1f",
-                        it.getKey(),
-                        it.getValue().path("p50").asDouble(),
-                        it.getValue().path("p99").asDouble())));
-        return row.toString();
     }
 }

@@ -1,14 +1,13 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
@@ -20,11 +19,6 @@ final class ContestWarmUp {
 
     private static final double MAX_GAIN = 1.05;
     private static final double MAX_COMPILING = 0.25;
-
-    /** Puts the contestant under load for a few seconds, and returns its rate at full speed. */
-    interface Load {
-        double run() throws IOException, SQLException;
-    }
 
     /** @param compiling the part of {@code duration} in which the JIT compiler was busy */
     record Step(double rate, Duration duration, Duration compiling) {
@@ -42,13 +36,16 @@ final class ContestWarmUp {
         this.limit = limit;
     }
 
-    /** Blocks until the warm-up is over, and returns its {@linkplain #figures figures}. */
-    ObjectNode run(ContestantProcess contestant, Load load, Consumer<String> progress)
-            throws IOException, SQLException {
+    /**
+     * Blocks until the warm-up is over, and returns its {@linkplain #figures figures}.
+     *
+     * @param load puts the contestant under load for a few seconds, and returns its rate at full speed
+     */
+    ObjectNode run(ContestantProcess contestant, Callable<Double> load, Consumer<String> progress) throws Exception {
         do {
             Duration compiled = contestant.compilationTime();
             long start = System.nanoTime();
-            double rate = load.run();
+            double rate = load.call();
             var step = new Step(
                     rate,
                     Duration.ofNanos(System.nanoTime() - start),

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 /** A row of the consuming contest. Warren's starter has a listener for each combination of concurrency and batch size. */
 enum ConsumingScenario {

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +19,7 @@ class CpuTimeTest {
             Thread.onSpinWait();
         }
 
-        assertThat(CpuTime.of(Map.of()).perOrderSince(before, 1).get(CpuTime.DRIVER))
+        assertThat(CpuTime.of(Map.of()).millisPerUnitSince(before, 1).get(CpuTime.DRIVER))
                 .isPositive();
     }
 
@@ -38,7 +38,7 @@ class CpuTimeTest {
             shell.getOutputStream().flush();
             assertThat(shell.inputReader().readLine()).isEqualTo("done");
 
-            var used = CpuTime.of(Map.of("shell", shell.pid())).perOrderSince(before, 1);
+            var used = CpuTime.of(Map.of("shell", shell.pid())).millisPerUnitSince(before, 1);
 
             assertThat(shell.descendants()).isEmpty();
             assertThat(used.get("shell")).isGreaterThan(50);

@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** When orders have ended, and all that follows from them is done. What it asks is as cheap with a million orders as with one. */
-final class Ending {
-    private static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final Duration LOOK = Duration.ofMillis(250);
-    private static final String NOTIFIES = "notification-service";
+/** Waits until orders are processed completely. The cost of its polling does not grow with the stored orders. */
+final class Completion {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final String NOTIFICATIONS = "notification-service";
 
     private static final String IS_OPEN =
             "select count(*) from (select from orders where deadline is not null limit 1) one";
     private static final String IS_SENDING =
             "select count(*) from (select from notifications where status in ('WAITING_FOR_ADDRESS', 'SENDING') limit 1) one";
 
-    private static final String KEEPS_TIMES = "select current_setting('track_commit_timestamp')::boolean::int";
+    private static final String TRACKS_COMMITS = "select current_setting('track_commit_timestamp')::boolean::int";
 
     private static final String CONFIRMED = """
             select id, case when current_setting('track_commit_timestamp')::boolean
@@ -34,14 +34,10 @@ final class Ending {
     private final Subject subject;
     private final double handledBefore;
 
-    private Ending(Subject subject) {
+    /** Call it before the orders are placed, while the shop is idle. */
+    Completion(Subject subject) {
         this.subject = subject;
-        this.handledBefore = subject.sum(NOTIFIES, "warren_messages_handled_total");
-    }
-
-    /** To be made before orders are placed, and with nothing under way. */
-    static Ending after(Subject subject) {
-        return new Ending(subject);
+        this.handledBefore = subject.sum(NOTIFICATIONS, "warren_messages_handled_total");
     }
 
     /**
@@ -51,14 +47,14 @@ final class Ending {
      * @throws LocalException {@code NOT_ENDED} after ten minutes
      */
     void await(int orders) {
-        // The webhooks are asked for first, because that question costs the measured system nothing.
+        // The webhooks are checked first, because that request costs the measured system nothing.
         boolean ended = Await.until(
-                LONGEST,
-                LOOK,
+                TIMEOUT,
+                POLL_INTERVAL,
                 () -> subject.shop().filter(LiveShop::hasUndeliveredWebhooks).isEmpty()
-                        && subject.sum(NOTIFIES, "warren_messages_handled_total") >= handledBefore + orders
+                        && subject.sum(NOTIFICATIONS, "warren_messages_handled_total") >= handledBefore + orders
                         && !is("order-service", IS_OPEN)
-                        && !is(NOTIFIES, IS_SENDING)
+                        && !is(NOTIFICATIONS, IS_SENDING)
                         && subject.sum("warren_outbox_pending") == 0);
         if (!ended) {
             throw new LocalException(
@@ -68,23 +64,23 @@ final class Ending {
                             "Processing of %s orders did not finish within %s min; notification-service has handled"
                                     + " %.0f messages",
                             orders,
-                            LONGEST.toMinutes(),
-                            subject.sum(NOTIFIES, "warren_messages_handled_total") - handledBefore));
+                            TIMEOUT.toMinutes(),
+                            subject.sum(NOTIFICATIONS, "warren_messages_handled_total") - handledBefore));
         }
     }
 
-    /** By which clock an order is confirmed, in words. */
-    String clock() {
-        return is("order-service", KEEPS_TIMES)
+    /** Describes the source of an order's confirmation time. */
+    static String clock(Subject subject) {
+        return subject.live().count("order-service", TRACKS_COMMITS) > 0
                 ? "the database's commit timestamp"
                 : "the time of order-service's decision, which precedes the commit"
                         + " (track_commit_timestamp is off in the database)";
     }
 
     /**
-     * When each order was confirmed.
+     * Returns when each order was confirmed.
      *
-     * @throws LocalException {@code NOT_CONFIRMED} when one was not, though it was accepted and its card was good
+     * @throws LocalException {@code NOT_CONFIRMED} if an order was accepted but not confirmed
      */
     Map<UUID, Instant> confirmed(Placed placed) {
         var confirmed =
@@ -107,7 +103,7 @@ final class Ending {
         }
     }
 
-    private boolean is(String service, String question) {
-        return subject.live().count(service, question) > 0;
+    private boolean is(String service, String query) {
+        return subject.live().count(service, query) > 0;
     }
 }

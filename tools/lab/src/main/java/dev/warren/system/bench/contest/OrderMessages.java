@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import com.fasterxml.uuid.Generators;
 import com.rabbitmq.client.AMQP.BasicProperties;

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ class ConsumingTableTest {
     void a_rate_is_compared_with_spring_and_with_the_ideal_of_a_waiting_handler() {
         var figures = JsonNodeFactory.instance.objectNode();
         var row = figures.putObject(ConsumingScenario.SLOW_HANDLER.name());
-        row.putObject(ConsumingContest.BASELINE).put("messagesPerSecond", 1_200);
+        row.putObject(ContestEntry.BASELINE).put("messagesPerSecond", 1_200);
         row.putObject("warren").put("messagesPerSecond", 1_440);
 
         assertThat(ConsumingTable.lines(figures))

@@ -1,4 +1,4 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import com.rabbitmq.client.Connection;
 import dev.warren.system.launcher.Home;
@@ -8,9 +8,7 @@ import dev.warren.system.rig.IsolatedServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /** The isolated servers of a contest, and the contestants' processes that use them. */
@@ -53,27 +51,16 @@ final class ContestServers implements AutoCloseable {
         }
     }
 
-    private String jar(String module) {
-        return home.project()
-                .resolve("tools/contest/%s/target/contestant.jar".formatted(module))
-                .toString();
+    /** Starts a contestant, whose database has this table. {@link #close} stops it. */
+    ContestantProcess start(ContestEntry entry, String table, String columns) throws IOException, SQLException {
+        var command = new ProcessBuilder(ContestantProcess.command(
+                home.project(), entry.module(), "dev.warren.contest." + entry.mainClass(), "-Xmx512m"));
+        return new ContestantProcess(
+                servers, entry.name(), table, columns, command, folder.resolve(entry.name() + ".log"));
     }
 
-    /** Starts a contestant from a module in {@code tools/contest}. {@link #close} stops it before the servers. */
-    ContestantProcess start(String name, String module, String mainClass, Map<String, String> environment)
-            throws IOException {
-        var arguments = List.of("-cp", jar(module), "dev.warren.contest." + mainClass);
-        var contestant = new ContestantProcess(name, arguments, environment, folder.resolve(name + ".log"));
-        servers.beforeClose(contestant::close);
-        return contestant;
-    }
-
-    CpuTime cpu(ContestantProcess contestant) {
-        var pids = new LinkedHashMap<String, Long>();
-        pids.put("JVM", contestant.pid());
-        pids.put("database", database().pid());
-        pids.put("broker", broker().pid());
-        return CpuTime.of(pids);
+    void beforeClose(Runnable endClient) {
+        servers.beforeClose(endClient);
     }
 
     @Override

@@ -1,8 +1,8 @@
-package dev.warren.system.bench;
+package dev.warren.system.bench.contest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.system.bench.ContestWarmUp.Step;
+import dev.warren.system.bench.contest.ContestWarmUp.Step;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
