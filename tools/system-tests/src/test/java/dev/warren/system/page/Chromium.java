@@ -22,6 +22,12 @@ final class Chromium {
     /** A host name that the services do not take for local, and that this browser resolves to 127.0.0.1. */
     static final String FOREIGN_HOST = "stranger.test";
 
+    /** Without a graphics card, an emulated one costs more than drawing directly. */
+    private static final List<String> ARGUMENTS = List.of(
+            "--host-resolver-rules=MAP " + FOREIGN_HOST + " 127.0.0.1",
+            "--disable-gpu",
+            "--disable-software-rasterizer");
+
     private static @Nullable Browser browser;
 
     private Chromium() {}
@@ -38,9 +44,7 @@ final class Chromium {
             var driver = Playwright.create(new CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
             Runtime.getRuntime().addShutdownHook(new Thread(driver::close));
             browser = driver.chromium()
-                    .launch(new LaunchOptions()
-                            .setExecutablePath(program)
-                            .setArgs(List.of("--host-resolver-rules=MAP " + FOREIGN_HOST + " 127.0.0.1")));
+                    .launch(new LaunchOptions().setExecutablePath(program).setArgs(ARGUMENTS));
         }
         return new Visit(browser.newContext(options), "http://127.0.0.1:" + door.port() + "/");
     }

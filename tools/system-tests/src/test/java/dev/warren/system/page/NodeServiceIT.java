@@ -3,7 +3,6 @@ package dev.warren.system.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.system.http.Edge;
@@ -67,7 +66,7 @@ class NodeServiceIT {
                                     () -> users.read("/stock/a/b").get("port").asInt())
                             .limit(4))
                     .containsExactlyInAnyOrder(first, first, second, second));
-            try (var visit = Chromium.visit(door, new NewContextOptions())) {
+            try (var visit = Chromium.visit(door, Chromium.calmDesktop())) {
                 visit.open("#/services");
                 visit.sees("Port " + second);
                 visit.screenshot("foreign");

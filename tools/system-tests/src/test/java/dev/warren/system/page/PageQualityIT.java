@@ -23,6 +23,9 @@ class PageQualityIT {
 
     private static final int CUSTOMERS = 8;
 
+    /** For each customer. Together they place up to 20 orders a second, and the page shows at most six. */
+    private static final Duration ORDER_INTERVAL = Duration.ofMillis(400);
+
     @Test
     void every_view_is_accessible_and_fits_a_desktop_in_the_light_theme_and_a_phone_in_the_dark(Rig system)
             throws Exception {
@@ -95,7 +98,7 @@ class PageQualityIT {
                 .asLong();
         try (var visit = Chromium.visit(system.service("order-service"), noon)) {
             visit.sees("connection", "Connected");
-            try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, Duration.ZERO)) {
+            try (var orders = new Load(system.edge("order-service")).stream(CUSTOMERS, ORDER_INTERVAL)) {
                 visit.sees(Pattern.compile("The dots show 1 order in \\d+"));
                 visit.sees("events", Pattern.compile("the events of 1 order in \\d+"));
                 assertThat(visit.page().locator("#dots circle").first()).isAttached();

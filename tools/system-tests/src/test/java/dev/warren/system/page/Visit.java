@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /**
  * Somebody who looks at the page in a browser of their own. Whatever the browser complains of is noted.
  *
- * <p>Screenshots go to {@code target/screenshots}.
+ * <p>With {@code -Dwarren.screenshots=true}, it saves screenshots in {@code target/screenshots}. No test reads them.
  */
 final class Visit implements AutoCloseable {
 
@@ -158,7 +158,14 @@ final class Visit implements AutoCloseable {
 
     /** What is in sight, kept as what the test has put out. */
     void screenshot(String name) {
-        page.screenshot(new ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")));
+        save(name, false);
+    }
+
+    private void save(String name, boolean isFullPage) {
+        if (Boolean.getBoolean("warren.screenshots")) {
+            page.screenshot(
+                    new ScreenshotOptions().setFullPage(isFullPage).setPath(SCREENSHOTS.resolve(name + ".png")));
+        }
     }
 
     /** Checks and keeps the whole view at a phone's width and at the current one. */
@@ -166,10 +173,10 @@ final class Visit implements AutoCloseable {
         var size = page.viewportSize();
         page.setViewportSize(390, 844);
         isAccessible();
-        var whole = new ScreenshotOptions().setFullPage(page.locator("dialog").count() == 0);
-        page.screenshot(whole.setPath(SCREENSHOTS.resolve("phone-" + name + ".png")));
+        boolean isFullPage = page.locator("dialog").count() == 0;
+        save("phone-" + name, isFullPage);
         page.setViewportSize(size.width, size.height);
-        page.screenshot(whole.setPath(SCREENSHOTS.resolve("desktop-" + name + ".png")));
+        save("desktop-" + name, isFullPage);
     }
 
     /** Checks that axe-core finds nothing, that nothing is cut off, and that no {@link #MARKUP} became an element. */
