@@ -1,6 +1,7 @@
 package dev.warren.system.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
@@ -11,14 +12,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the script on a fake pgBackRest that moves no data, and that also plays PostgreSQL's archiver. */
-@EnabledOnOs(OS.LINUX)
 @Tag("slow")
 class WatchdogTest {
 
@@ -27,6 +27,11 @@ class WatchdogTest {
 
     @TempDir
     private Path data;
+
+    @BeforeEach
+    void needsLinux() {
+        assumeTrue(OS.LINUX.isCurrentOs(), "the script reads /proc");
+    }
 
     /** After a long wait, pgBackRest pauses for longer than the limit before it sees that the log has arrived. */
     @Test
