@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.local.internal.system.Folders;
 import dev.warren.system.topology.DescribedService;
 import dev.warren.system.topology.SystemTopology;
 import java.sql.Connection;
@@ -40,6 +41,8 @@ class DatabaseRolesIT {
     @BeforeAll
     void start() {
         var site = Site.ofTest("database-roles");
+        // The roles of an earlier run have other passwords.
+        Folders.delete(site.folder());
         database = new Database(site.folder().resolve("postgres"), site.programs(), site.services());
         database.start();
         services().forEach(this::migrate);
