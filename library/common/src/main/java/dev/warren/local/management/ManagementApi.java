@@ -149,14 +149,14 @@ public class ManagementApi {
                 Map.of("configure", configure, "write", write, "read", read));
     }
 
-    /** Adds what the definitions say (JSON, whole broker); what is there and equal stays as it is. */
+    /** Imports JSON definitions for the whole broker. Equal objects that already exist are unchanged. */
     public void importDefinitions(String definitions) {
         while (true) {
             try {
                 send("POST", "definitions", BodyPublishers.ofString(definitions));
                 return;
             } catch (ManagementException e) {
-                // Somebody else has made a user while the broker was about to make the same: now it is there.
+                // Another client created the same user during the import.
                 if (!e.body().contains("user_already_exists")) {
                     throw e;
                 }
