@@ -15,11 +15,25 @@ mark=WARREN_BACKUP_CALL=$$
 archive_status=
 [[ ! " $* " =~ \ backup\ .*--pg1-path=([^ ]+) ]] || archive_status=${BASH_REMATCH[1]}/pg_wal/archive_status
 
-# A single file is no backlog, or the usual uploads would hide a backup that hangs.
-oldest_of_backlog() {
+# A slow upload of log shows its progress to that backup by touching its status file.
+status_file=
+[[ ! " $* " =~ \ archive-push\ ([^ ]+)/([^ ]+) ]] || status_file=${BASH_REMATCH[1]}/archive_status/${BASH_REMATCH[2]}.ready
+
+look_at_log() {
   [[ $archive_status ]] || return 0
-  local files=("$archive_status"/*.ready)
-  ((${#files[@]} < 2)) || echo "${files[0]}"
+  ready=("$archive_status"/*.ready)
+  touched=$(stat -c %y "${ready[0]}" 2>/dev/null)
+}
+
+log_has_advanced() {
+  [[ $touched ]] || return 1
+  local now
+  if now=$(stat -c %y "${ready[0]}" 2>/dev/null); then
+    [[ $now != "$touched" ]]
+  else
+    # A single file is no backlog, or the usual uploads would hide a backup that hangs.
+    ((${#ready[@]} > 1))
+  fi
 }
 
 processes() { grep -lszxF -- "$mark" /proc/[0-9]*/environ | cut -d / -f 3; }
@@ -45,14 +59,16 @@ waits_for_disk() { # PID...
 
 # Returns when the call has ended, which closes the descriptor 3, and fails when it has stalled.
 await_end() {
-  local idle=0 before=0 now pids oldest
-  while oldest=$(oldest_of_backlog); read -rt $step -u 3; [ $? -gt 128 ]; do
+  local idle=0 before=0 now pids ready touched=
+  while look_at_log; read -rt $step -u 3; [ $? -gt 128 ]; do
     pids=$(processes)
     now=$(bytes_moved $pids)
+    # The first step does not count, because even an upload that hangs has read its program and its file.
+    [[ ! $status_file ]] || ((before == 0 || now - before < least_bytes)) || touch -c "$status_file"
     # The sum falls when a worker or a connection ends.
     if ((now < before || now - before >= least_bytes)) || waits_for_disk $pids; then
       idle=0 before=$now
-    elif [[ $oldest && ! -e $oldest ]]; then
+    elif log_has_advanced; then
       # The longer pgBackRest has waited for the log, the longer it pauses before it looks again.
       limit=$((limit + idle + step)) idle=0
     elif (((idle += step) >= limit)); then
