@@ -38,6 +38,7 @@ public final class ContinuousBackup {
     private final Clock clock;
     private final Consumer<String> out;
     private volatile @Nullable LogWatch log;
+    private volatile boolean lastWatchFailed;
 
     public ContinuousBackup(Server server, Clock clock, Consumer<String> out) {
         this.server = server;
@@ -209,17 +210,24 @@ public final class ContinuousBackup {
         return newest;
     }
 
-    /** Saves the changed settings, and reports to Prometheus up to when the destination has everything. */
+    /**
+     * Saves the changed settings, and reports to Prometheus up to when the destination has everything.
+     *
+     * @throws LocalException {@code REPLACED_BY_COPY}, as {@link #maintain} does
+     */
     public void watch() throws IOException {
         Optional<ArchiveCommand> command = ArchiveCommand.of(server);
         if (command.isEmpty()) {
             return;
         }
+        // A restored copy may have gone live while this server was cut off.
+        boolean wasCutOff = lastWatchFailed;
+        lastWatchFailed = true;
         server.folders().save(cluster);
         // Even an idle shop then sends log, by which a restored copy knows that this one still runs.
         cluster.sql("select pg_current_xact_id()");
         LogWatch watched = log;
-        if (watched == null || !watched.command().equals(command.get())) {
+        if (wasCutOff || watched == null || !watched.command().equals(command.get())) {
             follow(command.get().pgBackRest().series(), command.get());
             watched = log;
         }
@@ -228,6 +236,7 @@ public final class ContinuousBackup {
                 .orElseThrow(() -> new LocalException(
                         "BACKUP_FAILED", "the destination lacks a part of the data. A full backup will follow."));
         report(LOG_METRIC, String.valueOf(sent.getEpochSecond()));
+        lastWatchFailed = false;
     }
 
     private void requireOwn(List<Series> all, ArchiveCommand command) {

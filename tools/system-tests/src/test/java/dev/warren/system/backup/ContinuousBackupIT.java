@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -186,9 +187,17 @@ class ContinuousBackupIT {
         assertThat(Await.until(Await.LIMIT, () -> shop.cluster().sql(connected).equals("1")))
                 .isTrue();
 
-        assertThatThrownBy(backup::maintain).hasMessageStartingWith("REPLACED_BY_COPY");
+        Path archive = repository.resolve(
+                "archive/" + ArchiveCommand.of(shop.server()).orElseThrow().series());
+        var permissions = Files.getPosixFilePermissions(archive);
+        Files.setPosixFilePermissions(archive, Set.of());
+        assertThatThrownBy(backup::watch).as("an outage").hasMessageNotContaining("REPLACED_BY_COPY");
+        Files.setPosixFilePermissions(archive, permissions);
+
+        assertThatThrownBy(backup::watch).hasMessageStartingWith("REPLACED_BY_COPY");
 
         assertThat(session).succeedsWithin(Await.LIMIT).matches(it -> !it.succeeded());
+        assertThatThrownBy(backup::maintain).hasMessageStartingWith("REPLACED_BY_COPY");
         assertThatThrownBy(() -> backup.enable(destination)).hasMessageStartingWith("REPLACED_BY_COPY");
         assertThat(shop.asService("select").tail()).contains("too many connections for database");
         assertThat(shop.orders()).as("the operator can read the data").containsExactly("after the restore");
