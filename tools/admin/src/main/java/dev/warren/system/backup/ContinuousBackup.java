@@ -159,15 +159,9 @@ public final class ContinuousBackup {
         if (series == null) {
             return;
         }
+        series.superseded().forEach(it -> pgBackRest.discard(series.name(), it));
         // pgBackRest's retention counts every backup, so an unverified one could displace the last sound one.
-        // The newest damaged one stays, because after a gap in the log it alone has the later orders.
-        Backup newest = series.damage()
-                .or(series::newestVerified)
-                .orElse(series.backups().getFirst());
-        series.backups().stream()
-                .filter(it -> !it.isVerified() && !it.equals(newest))
-                .forEach(it -> pgBackRest.discard(series.name(), it));
-        if (newest.isVerified()) {
+        if (series.backups().getFirst().isVerified()) {
             pgBackRest.expire(series.name());
         }
     }

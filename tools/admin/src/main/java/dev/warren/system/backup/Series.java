@@ -38,6 +38,18 @@ record Series(
                 .findFirst();
     }
 
+    /**
+     * Returns the unverified backups that no restore needs. The newest is never among them, because after a gap in the
+     * log it alone has the later orders.
+     */
+    List<Backup> superseded() {
+        Optional<Backup> damage = damage();
+        return backups.stream()
+                .skip(1)
+                .filter(it -> !it.isVerified() && !damage.equals(Optional.of(it)))
+                .toList();
+    }
+
     Optional<Backup> newestVerified() {
         return backups.stream().filter(Backup::isVerified).findFirst();
     }
