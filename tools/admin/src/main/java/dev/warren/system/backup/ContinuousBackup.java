@@ -32,6 +32,8 @@ public final class ContinuousBackup {
     private static final String FULL_METRIC = "backup";
     private static final String LOG_METRIC = "backup_log";
     private static final String DAMAGE_METRIC = "backup_damage";
+    private static final String LEFT_BEHIND = "The backups at the earlier destination no longer expire, and they keep"
+            + " erased users. Delete them when you no longer need to go back to their time.";
 
     private final Server server;
     private final Cluster cluster;
@@ -49,7 +51,11 @@ public final class ContinuousBackup {
 
     /** Stops backing up. The backups at the earlier destination stay. */
     public void disable() throws IOException {
+        boolean hadDestination = ArchiveCommand.of(server).isPresent();
         ArchiveCommand.discardLog(cluster);
+        if (hadDestination) {
+            out.accept(LEFT_BEHIND);
+        }
         try (FileChannel _ = server.lock()) {
             // The operator has chosen to have no destination, so a backup is never late.
             report(FULL_METRIC, "+Inf");
@@ -94,6 +100,9 @@ public final class ContinuousBackup {
         server.folders().save(cluster);
         if (!isInEffect || own(all, command).flatMap(Series::newestVerified).isEmpty()) {
             begin(command);
+        }
+        if (before.isPresent() && own(all, command).isEmpty()) {
+            out.accept(LEFT_BEHIND);
         }
         Fence.lift(cluster);
     }

@@ -203,6 +203,7 @@ class ContinuousBackupIT {
         assertThat(shop.orders()).as("the operator can read the data").containsExactly("after the restore");
 
         backup.disable();
+        assertThat(printed.getLast()).contains("earlier destination no longer expire");
         assertThat(shop.asService("select").succeeded()).isTrue();
     }
 
