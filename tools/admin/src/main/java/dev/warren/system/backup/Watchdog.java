@@ -25,7 +25,7 @@ public record Watchdog(String program, Duration limit) {
     private static final String SCRIPT = "watchdog.bash";
 
     /** Puts this release's script into a folder that PostgreSQL sees. */
-    static void install(Path folder) throws IOException {
+    public static void install(Path folder) throws IOException {
         Path file = folder.resolve(SCRIPT);
         try (InputStream resource = Objects.requireNonNull(Watchdog.class.getResourceAsStream(SCRIPT))) {
             String script = new String(resource.readAllBytes(), StandardCharsets.UTF_8);

@@ -62,9 +62,12 @@ public final class Backups {
     }
 
     /** Returns at once. The threads run until the container stops. */
-    private static void serve() {
+    private static void serve() throws IOException {
         refuseInDrill();
-        var backup = new ContinuousBackup(server(PRODUCTION), CLOCK, Backups::print);
+        Server server = server(PRODUCTION);
+        // "compose up" can start a new release's container without the step "start".
+        Watchdog.install(server.configurations());
+        var backup = new ContinuousBackup(server, CLOCK, Backups::print);
         ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
         repeat(
                 threads,

@@ -42,6 +42,7 @@ class ShopScriptTest {
 
     private static final String FLAGS_OF_4_2 = "[khepri_db,'rabbitmq_4.1.0','rabbitmq_4.2.0'].";
     private static final String START = "compose up -d --wait --remove-orphans\n";
+    private static final String SAME_CONTAINERS = "compose up -d --wait --no-recreate\n";
 
     @TempDir
     private Path folder;
@@ -307,14 +308,14 @@ class ShopScriptTest {
     void checksums_are_enabled_while_the_shop_is_stopped_which_starts_again_even_after_a_failure() throws IOException {
         assertThat(shop("backup-job enable-checksums", "enable-checksums").tail())
                 .contains("CHECKSUMS_FAILED");
-        assertThat(calls()).endsWith(START);
+        assertThat(calls()).endsWith(SAME_CONTAINERS);
 
         assertThat(shop("compose stop", "enable-checksums").succeeded()).isFalse();
         assertThat(calls()).doesNotContain("backup-job");
         assertThat(shop("nothing", "up").tail()).contains("CHECKSUMS_INCOMPLETE");
 
         assertThat(shop("nothing", "enable-checksums").tail()).endsWith("its database has checksums.");
-        assertThat(calls()).containsSubsequence("compose stop\n", "backup-job enable-checksums", START);
+        assertThat(calls()).containsSubsequence("compose stop\n", "backup-job enable-checksums", SAME_CONTAINERS);
         assertThat(checkout.resolve("deploy/production/database.Dockerfile"))
                 .as("a new shop needs no command")
                 .content()
