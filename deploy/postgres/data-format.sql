@@ -1,8 +1,8 @@
 -- Prints the data format of a shop, which decides its upgrade steps. It only reads, and works on every release:
 -- psql --dbname orders -f deploy/postgres/data-format.sql
 --
--- The database orders stands for the shop, because order-service is upgraded last. An unfinished upgrade shows the
--- format before it. A row has the last migration of the library and of order-service in its format. The latter is
+-- The database orders stands for the shop, because order-service is upgraded last. An unfinished upgrade can show a
+-- format in between. A row has the last migration of the library and of order-service in its format. The latter is
 -- named in full, because a fork may have used its number. The first row is the format of this checkout.
 with formats (format, library, orders) as (values
     ('17',       22, 'V025__record_whether_orders_predate_backend_only.sql'),
