@@ -120,7 +120,7 @@
         <test.order>ClassOrderer$OrderAnnotation</test.order>
         <!-- See AwaitilityDefaults and DatabaseCleanup in tools/fixtures. -->
         <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=dev.warren.fixtures.* -Dwarren.test.drop-databases=true</test.extensions>
-        <!-- The JUnit tags that the profile oldest-broker runs. -->
+        <!-- The JUnit tags that the profile oldest-broker runs. The test queue skips it in modules whose sources lack this tag. -->
         <test.on-oldest-broker>broker-version</test.on-oldest-broker>
         <!-- Further flags for each test JVM. -->
         <test.flags />

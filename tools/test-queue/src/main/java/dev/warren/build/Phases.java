@@ -1,5 +1,6 @@
 package dev.warren.build;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -22,6 +23,8 @@ final class Phases implements ProjectExecutionListener {
     static final Predicate<MojoExecution> CODE_CHECKS = step ->
             step.getExecutionId().equals("error-prone") || step.getArtifactId().equals("spotless-maven-plugin");
 
+    private static final String OLDEST_BROKER_TAGS = "test.on-oldest-broker";
+
     private final Map<String, Predicate<MojoExecution>> selected = new ConcurrentHashMap<>();
 
     void select(MavenProject module, Predicate<MojoExecution> steps) {
@@ -33,6 +36,17 @@ final class Phases implements ProjectExecutionListener {
         event.getExecutionPlan()
                 .removeIf(selected.getOrDefault(event.getProject().getId(), TESTS.negate())
                         .negate());
+        event.getExecutionPlan().removeIf(step -> isOldestBrokerWithoutTests(step, event));
+    }
+
+    private static boolean isOldestBrokerWithoutTests(MojoExecution step, ProjectExecutionEvent event) {
+        if (!step.getExecutionId().equals("oldest-broker")) {
+            return false;
+        }
+        MavenProject module = event.getProject();
+        String configured = module.getProperties().getProperty(OLDEST_BROKER_TAGS, "");
+        String tags = event.getSession().getUserProperties().getProperty(OLDEST_BROKER_TAGS, configured);
+        return !OldestBroker.mayHaveTests(tags, Path.of(module.getBuild().getTestSourceDirectory()));
     }
 
     @Override
