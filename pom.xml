@@ -649,10 +649,10 @@
                         <configuration>
                             <ratchetFrom>${format.since}</ratchetFrom>
                             <java>
+                                <!-- It also removes unused imports, so the step removeUnusedImports would only parse each file again. -->
                                 <palantirJavaFormat>
                                     <version>2.103.0</version>
                                 </palantirJavaFormat>
-                                <removeUnusedImports />
                                 <toggleOffOn />
                             </java>
                         </configuration>
