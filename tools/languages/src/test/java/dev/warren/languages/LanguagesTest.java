@@ -63,6 +63,9 @@ class LanguagesTest {
             var command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
+                    "-XX:+UseSerialGC",
+                    "-XX:ReservedCodeCacheSize=256m",
+                    "-XX:MetaspaceSize=256m",
                     "-cp",
                     watched + File.pathSeparator + System.getProperty("java.class.path"),
                     Application.class.getName(),

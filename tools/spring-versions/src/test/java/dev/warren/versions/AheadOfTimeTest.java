@@ -55,6 +55,9 @@ class AheadOfTimeTest {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:ReservedCodeCacheSize=256m",
+                "-XX:MetaspaceSize=256m",
                 "-Dmanagement.endpoint.health.probes.enabled=true"));
         command.addAll(List.of(arguments));
         Path log = folder.resolve("log");
