@@ -18,11 +18,14 @@ import dev.warren.events.PaymentStep;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
+import dev.warren.fixtures.DatabaseTemplate;
 import dev.warren.fixtures.MailSink;
 import dev.warren.fixtures.ReceivedMail;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.support.Participant;
 import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.PublishedEvent;
@@ -51,6 +54,9 @@ public final class Infrastructure extends TestInfrastructure {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
+    private static final DatabaseTemplate MIGRATED =
+            DatabaseTemplate.ofService(pool -> new Migrations(pool, MigrationsConfiguration.BY_APPLICATION).run());
+
     private final List<NotificationEvent> heard = new ArrayList<>();
     private final Map<UserId, UserLookup.Found> users = new ConcurrentHashMap<>();
     private final Map<AddressLookup, Address> addresses = new ConcurrentHashMap<>();
@@ -61,11 +67,15 @@ public final class Infrastructure extends TestInfrastructure {
     private MailSink sink = MailSink.start();
 
     public Infrastructure() {
-        super(vhost -> Definitions.of(
+        super(MIGRATED.copy(), Infrastructure::definitions);
+    }
+
+    private static String definitions(String vhost) {
+        return Definitions.of(
                 vhost,
                 List.of(USERS, ORDERS, PAYMENTS, WITNESS, NotificationService.DESCRIPTION.participant()),
                 WITNESS.consumes(),
-                Set.of()));
+                Set.of());
     }
 
     @Override

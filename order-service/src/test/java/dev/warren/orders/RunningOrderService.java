@@ -14,7 +14,10 @@ import dev.warren.events.Search;
 import dev.warren.events.ShopEvents;
 import dev.warren.events.UserId;
 import dev.warren.events.UserLookup;
+import dev.warren.fixtures.DatabaseTemplate;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.local.Await;
 import dev.warren.local.TestClient;
 import dev.warren.local.TestClient.Answer;
@@ -41,6 +44,9 @@ import java.util.stream.Stream;
 /** The service in this process, on a real broker and a real database of its own, as its users and its neighbours see it. */
 public final class RunningOrderService extends TestInfrastructure {
 
+    private static final DatabaseTemplate MIGRATED =
+            DatabaseTemplate.ofService(pool -> new Migrations(pool, MigrationsConfiguration.BY_APPLICATION).run());
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final String heard = listen(OrderService.DESCRIPTION.participant().exchange());
     private final ArrayDeque<Delivery> said = new ArrayDeque<>();
@@ -48,7 +54,7 @@ public final class RunningOrderService extends TestInfrastructure {
     private final AtomicInteger requests = new AtomicInteger();
 
     RunningOrderService(int instances, Map<String, ?> configuration) {
-        super(RunningOrderService::definitions);
+        super(MIGRATED.copy(), RunningOrderService::definitions);
         this.instances = Stream.generate(() -> startService(configuration))
                 .limit(instances)
                 .toList();

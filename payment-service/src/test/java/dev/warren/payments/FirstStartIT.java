@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.warren.edge.beans.DatabaseJobs;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.payments.storage.Restores;
 import io.micronaut.context.ApplicationContext;
@@ -32,7 +33,7 @@ class FirstStartIT {
         log.start();
         LOGGER.addAppender(log);
         try (var stripe = new StripeStandIn();
-                var infrastructure = new Infrastructure()) {
+                var infrastructure = new Infrastructure(TestDatabase.fresh())) {
             var properties = new HashMap<String, Object>(infrastructure.properties());
             properties.putAll(stripe.settings());
 

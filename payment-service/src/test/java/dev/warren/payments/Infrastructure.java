@@ -10,10 +10,14 @@ import dev.warren.events.OrderId;
 import dev.warren.events.ReturnedUnits;
 import dev.warren.events.StockUnits;
 import dev.warren.events.UserId;
+import dev.warren.fixtures.DatabaseTemplate;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.service.RunningService;
 import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.PublishedEvent;
@@ -36,12 +40,23 @@ public final class Infrastructure extends TestInfrastructure {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
+    private static final DatabaseTemplate MIGRATED =
+            DatabaseTemplate.ofService(pool -> new Migrations(pool, MigrationsConfiguration.BY_APPLICATION).run());
+
     private final EventMessages<Object> messages = new EventMessages<>(ORDERS, ShopContract.IMPERSONAL);
     private final List<ReceivedEvent> heard = new ArrayList<>();
 
     public Infrastructure() {
-        super(vhost -> Definitions.of(
-                vhost, List.of(ORDERS, PaymentService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
+        this(MIGRATED.copy());
+    }
+
+    Infrastructure(TestDatabase database) {
+        super(database, Infrastructure::definitions);
+    }
+
+    private static String definitions(String vhost) {
+        return Definitions.of(
+                vhost, List.of(ORDERS, PaymentService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of());
     }
 
     /** Starts a service that needs tokens, and simulates its payments. */

@@ -14,11 +14,15 @@ import dev.warren.events.OrderId;
 import dev.warren.events.OrderItem;
 import dev.warren.events.PaymentMethod;
 import dev.warren.events.UserId;
+import dev.warren.fixtures.DatabaseTemplate;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.internal.support.Participant;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.service.TestInfrastructure;
 import dev.warren.messaging.PublishedEvent;
 import io.opentelemetry.api.trace.SpanContext;
@@ -52,6 +56,9 @@ public final class Infrastructure extends TestInfrastructure {
 
     private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
 
+    private static final DatabaseTemplate MIGRATED =
+            DatabaseTemplate.ofService(pool -> new Migrations(pool, MigrationsConfiguration.BY_APPLICATION).run());
+
     private final EventMessages<Object> messages = new EventMessages<>(ORDERS, ShopContract.PERSONAL);
     private final EventMessages<Object> yesterdaysMessages =
             new EventMessages<>(ORDERS, ShopContract.PERSONAL.publishing(List.of("order.placed.v1")));
@@ -59,8 +66,16 @@ public final class Infrastructure extends TestInfrastructure {
     private Instant lastSaid = Instant.EPOCH;
 
     public Infrastructure() {
-        super(vhost -> Definitions.of(
-                vhost, List.of(ORDERS, PAYMENTS, UserService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of()));
+        this(MIGRATED.copy());
+    }
+
+    Infrastructure(TestDatabase database) {
+        super(database, Infrastructure::definitions);
+    }
+
+    private static String definitions(String vhost) {
+        return Definitions.of(
+                vhost, List.of(ORDERS, PAYMENTS, UserService.DESCRIPTION.participant()), ORDERS.consumes(), Set.of());
     }
 
     public static OrderId newOrder() {

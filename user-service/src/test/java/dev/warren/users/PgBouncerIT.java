@@ -30,7 +30,7 @@ class PgBouncerIT {
     void the_service_works_with_its_time_outs_and_discards_read_only_connections(boolean pooled) throws SQLException {
         var database = TestDatabase.fresh();
         try (var pooler = LocalPgBouncer.inFrontOf(database);
-                var surroundings = new Infrastructure()) {
+                var surroundings = new Infrastructure(database)) {
             var settings = new HashMap<>(database.settings());
             if (pooled) {
                 // Without prepareThreshold=0: the service has to detect the pooler.

@@ -12,6 +12,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
 import dev.warren.edge.beans.ServiceHost;
 import dev.warren.internal.amqp.Definitions;
+import dev.warren.local.TestDatabase;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.users.domain.CreditDecider;
 import dev.warren.users.storage.AccountStates;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class StartupIT {
 
     @AutoClose
-    private final Infrastructure infrastructure = new Infrastructure();
+    private final Infrastructure infrastructure = new Infrastructure(TestDatabase.fresh());
 
     @Test
     void the_start_is_refused_if_the_broker_denies_the_service_its_queue() {

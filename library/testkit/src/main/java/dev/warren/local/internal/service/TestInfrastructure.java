@@ -31,13 +31,19 @@ import java.util.function.UnaryOperator;
 public class TestInfrastructure implements AutoCloseable {
 
     private final TestVhost vhost = TestBroker.freshVhost();
-    private final TestDatabase database = TestDatabase.fresh();
+    private final TestDatabase database;
     private final Connection connection;
     private final Channel channel;
     private final List<RunningService> services = new ArrayList<>();
 
     /** @param definitions what everybody needs on the broker, by the name of the vhost */
     public TestInfrastructure(UnaryOperator<String> definitions) {
+        this(TestDatabase.fresh(), definitions);
+    }
+
+    /** @param database an unused database, which may be migrated already */
+    public TestInfrastructure(TestDatabase database, UnaryOperator<String> definitions) {
+        this.database = database;
         vhost.admin().importDefinitions(withoutUsers(definitions.apply(vhost.name())));
         try {
             var factory = new ConnectionFactory();
