@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A real broker and a real database of its own for a service of a test, and a neighbour who speaks to it, hears it and looks behind its back. To be
@@ -35,6 +36,7 @@ public class TestInfrastructure implements AutoCloseable {
     private final Connection connection;
     private final Channel channel;
     private final List<RunningService> services = new ArrayList<>();
+    private java.sql.@Nullable Connection session;
 
     /** @param definitions what everybody needs on the broker, by the name of the vhost */
     public TestInfrastructure(UnaryOperator<String> definitions) {
@@ -148,8 +150,7 @@ public class TestInfrastructure implements AutoCloseable {
 
     /** Changes something behind the service's back; tells how many rows. */
     public int run(String sql) {
-        try (var session = session();
-                var statement = session.createStatement()) {
+        try (var statement = session().createStatement()) {
             return statement.executeUpdate(sql);
         } catch (SQLException e) {
             throw new AssertionError(e);
@@ -164,10 +165,9 @@ public class TestInfrastructure implements AutoCloseable {
      */
     @SafeVarargs
     public final List<String> texts(String sql, List<String>... parameters) {
-        try (var session = session();
-                var select = session.prepareStatement(sql)) {
+        try (var select = session().prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
-                select.setArray(i + 1, session.createArrayOf("text", parameters[i].toArray()));
+                select.setArray(i + 1, session().createArrayOf("text", parameters[i].toArray()));
             }
             var texts = new ArrayList<String>();
             try (var rows = select.executeQuery()) {
@@ -186,13 +186,28 @@ public class TestInfrastructure implements AutoCloseable {
         return Long.parseLong(texts("select count(*) from " + rows).getFirst());
     }
 
-    private java.sql.Connection session() throws SQLException {
-        return DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+    /** Tests poll the database, and a new connection costs many times as much as their queries. */
+    private synchronized java.sql.Connection session() throws SQLException {
+        if (session == null || session.isClosed()) {
+            session = DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        }
+        return session;
+    }
+
+    private synchronized void closeSession() {
+        try {
+            if (session != null) {
+                session.close();
+            }
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Override
     public void close() {
         services.forEach(RunningService::close);
+        closeSession();
         connection.abort();
         vhost.close();
     }
