@@ -74,7 +74,8 @@ class DatabaseAwayIT {
     }
 
     private TallyService aService() {
-        return new TallyService(world.surroundings.withDatabase(door), Setup.usual()).start();
+        var setup = Setup.usual().with(TallyService.APPLICATION_SCRIPTS, true);
+        return new TallyService(world.surroundings.withDatabase(door), setup).start();
     }
 
     private void assertRefused(TallyService service) {

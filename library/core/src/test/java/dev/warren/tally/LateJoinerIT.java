@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.Replays;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.support.FailPoint;
-import dev.warren.local.TestDatabase;
 import dev.warren.tally.TallyService.Setup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ class LateJoinerIT {
     void others_have_listened_from_the_start() {
         world = new TallyWorld();
         early = world.service().start().awaitWorking();
-        elsewhere = world.surroundings.with(Infrastructure.jdbcUrl(TestDatabase.fresh()));
+        elsewhere = world.surroundings.with(Infrastructure.jdbcUrl(Migrated.withTallies()));
         lateBooks = new Ledger(elsewhere);
     }
 

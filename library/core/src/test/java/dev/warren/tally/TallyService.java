@@ -50,6 +50,9 @@ final class TallyService implements AutoCloseable {
             "messaging.outbox.claim-age", Duration.ofSeconds(1),
             "messaging.outbox.confirm-timeout", Duration.ofSeconds(5));
 
+    /** Without them, a start on a migrated database skips Flyway, which would be its most costly part. */
+    static final String APPLICATION_SCRIPTS = "messaging.migrations.application-scripts";
+
     /** What a test may want to be different. */
     record Setup(
             Participant participant,
@@ -58,7 +61,7 @@ final class TallyService implements AutoCloseable {
             Clock clock) {
 
         static Setup usual() {
-            return new Setup(TALLY, SOON, TallyService::find, Clock.systemUTC());
+            return new Setup(TALLY, SOON, TallyService::find, Clock.systemUTC()).with(APPLICATION_SCRIPTS, false);
         }
 
         Setup with(Participant other) {
