@@ -46,7 +46,6 @@ final class TallyService implements AutoCloseable {
             "messaging.effect-concurrency", 16,
             "messaging.effect-backlog", 64,
             "messaging.probe-interval", Duration.ofMillis(300),
-            "messaging.bindings-interval", Duration.ofMillis(500),
             "messaging.outbox.claim-age", Duration.ofSeconds(1),
             "messaging.outbox.confirm-timeout", Duration.ofSeconds(5));
 

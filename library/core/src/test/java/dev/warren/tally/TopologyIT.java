@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.RabbitAdmin;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +24,8 @@ class TopologyIT {
     @BeforeEach
     void start() {
         world = new TallyWorld();
-        service = world.service().start().awaitWorking();
+        var setup = TallyService.Setup.usual().with("messaging.bindings-interval", Duration.ofMillis(500));
+        service = world.service(setup).start().awaitWorking();
     }
 
     @AfterEach
