@@ -41,7 +41,7 @@ class ReleasedBrokerIT {
     private static final List<String> SHARED_POLICIES = List.of("requests", "events", "journal");
 
     @AutoClose
-    private static ReleasedDepots released;
+    private static ReleaseJvm released;
 
     private final TestVhost vhost = TestBroker.freshVhost();
     private final TestDatabase tables = TestDatabase.fresh();
@@ -50,7 +50,7 @@ class ReleasedBrokerIT {
 
     @BeforeAll
     static void launch() throws Exception {
-        released = new ReleasedDepots();
+        released = new ReleaseJvm();
     }
 
     @BeforeEach

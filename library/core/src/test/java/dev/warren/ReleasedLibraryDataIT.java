@@ -9,14 +9,13 @@ import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,16 +24,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 @WithBrokerAndDatabase
 class ReleasedLibraryDataIT {
 
+    @AutoClose
+    private static ReleaseJvm released;
+
+    @BeforeAll
+    static void launch() throws Exception {
+        released = new ReleaseJvm();
+    }
+
     @ParameterizedTest
     @EnumSource
     void a_delayed_event_a_held_event_and_a_dead_letter_are_handled_once(
-            ReleasedLibrary release, TestDatabase tables, TestVhost vhost, @TempDir Path folder) throws Exception {
+            ReleasedLibrary release, TestDatabase tables, TestVhost vhost) throws Exception {
         DataSource database = tables.pool();
         String broker = vhost.amqpUri().toString();
         Sql.transact(database, it -> Sql.update(it, """
                 create table parcels (position serial, item text); create table reminders (text text);
                 create table shelf (item text); insert into shelf values ('pen'), ('ink')"""));
-        runReleased(release, folder.resolve("output"), tables.jdbcUrl(), tables.owner(), tables.password(), broker);
+        released.run(release, ReleasedShop.class, tables.jdbcUrl(), tables.owner(), tables.password(), broker);
 
         try (var pool = (AutoCloseable) database;
                 var warren = ReleasedShop.shop(database, broker).start()) {
@@ -61,16 +68,6 @@ class ReleasedLibraryDataIT {
             });
             assertThat(warren.deadLetters().find(letter.id()).status()).isEqualTo(DeadLetter.Status.HANDLED);
         }
-    }
-
-    private static void runReleased(ReleasedLibrary release, Path output, String... arguments) throws Exception {
-        int exitCode = release.program(ReleasedShop.class, arguments)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start()
-                .waitFor();
-        assertThat(exitCode).as(Files.readString(output)).isZero();
-        assertThat(output).content().contains(release.jar());
     }
 
     private static List<String> texts(DataSource database, String query) throws SQLException {

@@ -71,6 +71,5 @@ final class ReleasedShop {
                     Sql.select(database, "select 1 from dead_letters", row -> 1).size() == 1
                             && warren.heldEvents().awaited(1).size() == 1);
         }
-        System.out.println(Warren.class.getProtectionDomain().getCodeSource().getLocation());
     }
 }

@@ -23,16 +23,14 @@ import dev.warren.ReleasedPurchases.Wake;
 import dev.warren.local.Await;
 import dev.warren.local.TestDatabase;
 import dev.warren.saga.SagaDefinition;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -42,17 +40,22 @@ class ReplyMatchingIT {
 
     private static final String STATUSES = "select saga || ' ' || key || ' ' || status from warren_sagas";
 
+    @AutoClose
+    private static ReleaseJvm released;
+
     private final TestDatabase tables = TestDatabase.fresh();
 
     @AutoClose
     private final Workshop workshop = new Workshop((HikariDataSource) tables.pool());
 
-    @TempDir
-    private Path folder;
-
     private final String broker = workshop.vhost.amqpUri().toString();
 
     ReplyMatchingIT() throws SQLException {}
+
+    @BeforeAll
+    static void launch() throws Exception {
+        released = new ReleaseJvm();
+    }
 
     private WarrenBuilder service(List<SagaDefinition<Bill>> sagas) {
         return ReleasedPurchases.service(workshop.database, broker, sagas);
@@ -61,13 +64,7 @@ class ReplyMatchingIT {
     private void leaveInFlight(ReleasedLibrary release, String... options) throws Exception {
         var arguments = new ArrayList<>(List.of(tables.jdbcUrl(), tables.owner(), tables.password(), broker));
         arguments.addAll(List.of(options));
-        Path output = folder.resolve("output");
-        int exitCode = release.program(ReleasedPurchases.class, arguments.toArray(String[]::new))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start()
-                .waitFor();
-        assertThat(exitCode).as(Files.readString(output)).isZero();
+        released.run(release, ReleasedPurchases.class, arguments.toArray(String[]::new));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.local.TestDatabase;
+import io.micrometer.core.instrument.Metrics;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,18 +17,26 @@ import java.util.Collections;
 import java.util.HashMap;
 
 /**
- * Runs {@link ReleasedDepot} on one release after another, all in one child JVM, because a JVM for each would spend most
- * of its time on loading the same dependencies. Each method blocks, and fails if the release has thrown an exception.
+ * Runs {@link ReleasedDepot} or a program on one release after another, all in one child JVM, because a JVM for each
+ * would spend most of its time on loading the same dependencies. Each method blocks, and fails if the release has thrown
+ * an exception.
  */
-final class ReleasedDepots implements AutoCloseable {
+final class ReleaseJvm implements AutoCloseable {
 
     private final Process jvm;
 
-    ReleasedDepots() throws IOException, URISyntaxException {
+    ReleaseJvm() throws IOException, URISyntaxException {
         jvm = ReleasedLibrary.LATEST
                 .program(Host.class, ReleasedLibrary.LATEST.jar())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    /** Calls the {@code main} method of a program, which must close what it opens and must not exit. */
+    void run(ReleasedLibrary release, Class<?> program, String... arguments) throws IOException {
+        assertThat(ask("run", release.jar(), program.getName(), String.join("\t", arguments)))
+                .as("the library that the program has used")
+                .contains(release.jar());
     }
 
     /** Returns the definitions that the release generates. */
@@ -86,7 +95,11 @@ final class ReleasedDepots implements AutoCloseable {
                     running = () -> {};
                 } else {
                     ClassLoader release = loaders.computeIfAbsent(words[1], jar -> new ReleaseLoader(ownJar, jar));
-                    Object result = call(release, words[0], Arrays.copyOfRange(words, 2, words.length));
+                    // Flyway finds the migrations through this loader.
+                    Thread.currentThread().setContextClassLoader(release);
+                    Object result = words[0].equals("run")
+                            ? callMain(release, words[2], Arrays.copyOfRange(words, 3, words.length))
+                            : callDepot(release, words[0], Arrays.copyOfRange(words, 2, words.length));
                     if (result instanceof AutoCloseable service) {
                         running = service;
                     } else {
@@ -97,9 +110,18 @@ final class ReleasedDepots implements AutoCloseable {
             }
         }
 
-        private static Object call(ClassLoader release, String name, String[] arguments) throws Exception {
-            // Flyway finds the migrations through this loader.
-            Thread.currentThread().setContextClassLoader(release);
+        /** Returns the location of the library that the program has used. */
+        private static Object callMain(ClassLoader release, String program, String[] arguments) throws Exception {
+            Method main = release.loadClass(program).getDeclaredMethod("main", String[].class);
+            main.setAccessible(true);
+            main.invoke(null, (Object) arguments);
+            // Older releases leave their meters behind, and the next one may give a name to another kind of meter.
+            Metrics.globalRegistry.clear();
+            Class<?> library = release.loadClass("dev.warren.Warren");
+            return library.getProtectionDomain().getCodeSource().getLocation();
+        }
+
+        private static Object callDepot(ClassLoader release, String name, String[] arguments) throws Exception {
             Class<?>[] types =
                     Collections.nCopies(arguments.length, String.class).toArray(Class<?>[]::new);
             Method method = release.loadClass(ReleasedDepot.class.getName()).getDeclaredMethod(name, types);
