@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** 400 instances of 300 kB are twice the heap of the service that checks, forecasts and ends them. */
+/** 260 instances of 300 kB exceed both a batch and the heap of the service that checks, forecasts and ends them. */
 @Tag("slow")
 class LargeSagasIT {
 
     private static final SagaDefinition<Order> SAGA =
             saga("order").step("pay", s -> s.completesOn(Charged.class).timeout(ofHours(1)));
 
-    /** The service needs over 20 seconds of CPU time, and gets less than a fifth of a core in the full test run. */
+    /** The service needs about 15 seconds of CPU time, and gets less than a fifth of a core in the full test run. */
     private static final Duration LIMIT = Await.LIMIT.multipliedBy(5);
 
     @AutoClose
@@ -48,7 +48,7 @@ class LargeSagasIT {
                 insert into warren_sagas (saga, key, status, step, since, deadline, data, progress, history)
                 select saga, key || n, status, step, since, deadline,
                     replace(data::text, key, key || n)::json, progress, history
-                from warren_sagas, generate_series(1, 400) as n""");
+                from warren_sagas, generate_series(1, 260) as n""");
         var pool = workshop.database;
         var command = ChildJvm.command(LargeSagasIT.class, "-Xmx60m", "-XX:+ExitOnOutOfMemoryError");
         command.addAll(List.of(
@@ -84,7 +84,7 @@ class LargeSagasIT {
             assertThat(warren.sagas()
                             .forecast(warren.sagas().waiting().getFirst())
                             .instances())
-                    .isEqualTo(401);
+                    .isEqualTo(261);
             Sql.transact(database, it -> Sql.update(it, """
                     update warren_sagas set deadline = now(), progress = regexp_replace(progress::text, '"due":\\d+', '"due":1')::json"""));
             await().atMost(Await.LIMIT).until(() -> warren.sagas().waiting().isEmpty());
