@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.internal.connections.TransactionState;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
 import dev.warren.messaging.Retries;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,10 +56,13 @@ class AbortedTransactionsIT {
         }
     }
 
+    @AutoClose
+    private final HikariDataSource database = Migrated.pool();
+
     @ParameterizedTest
     @EnumSource
-    void a_handler_that_catches_an_sql_error_fails_only_its_own_event(
-            Reaction reaction, DataSource database, TestVhost vhost) throws Exception {
+    void a_handler_that_catches_an_sql_error_fails_only_its_own_event(Reaction reaction, TestVhost vhost)
+            throws Exception {
         createTable(database);
         try (var till = Warren.service("till")
                 .database(database)
@@ -91,7 +97,7 @@ class AbortedTransactionsIT {
     }
 
     @Test
-    void work_that_catches_an_sql_error_is_not_reported_as_committed(DataSource database) throws SQLException {
+    void work_that_catches_an_sql_error_is_not_reported_as_committed() throws SQLException {
         createTable(database);
 
         assertThatThrownBy(() -> Sql.transact(database, it -> tryToStore(it, "lost") && tryToStore(it, "taken")))
@@ -100,7 +106,7 @@ class AbortedTransactionsIT {
     }
 
     @Test
-    void work_that_rolls_back_to_a_savepoint_is_committed(DataSource database) throws SQLException {
+    void work_that_rolls_back_to_a_savepoint_is_committed() throws SQLException {
         createTable(database);
 
         Sql.transact(database, transaction -> {
@@ -114,8 +120,7 @@ class AbortedTransactionsIT {
     }
 
     @Test
-    void an_aborted_transaction_is_found_behind_a_wrapper_that_hides_the_driver(DataSource database)
-            throws SQLException {
+    void an_aborted_transaction_is_found_behind_a_wrapper_that_hides_the_driver() throws SQLException {
         createTable(database);
         try (var connection = database.getConnection()) {
             connection.setAutoCommit(false);

@@ -3,6 +3,8 @@ package dev.warren;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.Await;
 import dev.warren.local.TestVhost;
 import dev.warren.local.WithBrokerAndDatabase;
@@ -19,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
@@ -33,9 +36,12 @@ class AwaitIdleIT {
     @Event("order.packed.v1")
     record Packed(int order) {}
 
+    @AutoClose
+    private final HikariDataSource database = Migrated.pool();
+
     @Test
-    void it_waits_for_retries_follow_up_events_and_dead_letters_but_not_for_scheduled_events(
-            DataSource database, TestVhost vhost) throws Exception {
+    void it_waits_for_retries_follow_up_events_and_dead_letters_but_not_for_scheduled_events(TestVhost vhost)
+            throws Exception {
         var packed = new AtomicInteger();
         try (var warren = shop(database, vhost)
                 .on(Placed.class, (placed, transaction) -> {
@@ -73,7 +79,7 @@ class AwaitIdleIT {
     }
 
     @Test
-    void a_timeout_says_what_is_pending(DataSource database, TestVhost vhost) throws Exception {
+    void a_timeout_says_what_is_pending(TestVhost vhost) throws Exception {
         var started = new CountDownLatch(1);
         var finish = new CountDownLatch(1);
         try (var warren = shop(database, vhost)
@@ -98,8 +104,7 @@ class AwaitIdleIT {
     }
 
     @Test
-    void a_connection_that_the_server_has_closed_does_not_end_the_wait(DataSource database, TestVhost vhost)
-            throws Exception {
+    void a_connection_that_the_server_has_closed_does_not_end_the_wait(TestVhost vhost) throws Exception {
         var staleFor = new AtomicReference<Thread>();
         var pool = (DataSource) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {

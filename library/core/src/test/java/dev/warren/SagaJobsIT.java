@@ -15,6 +15,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Orders.Charge;
 import dev.warren.Orders.Charged;
 import dev.warren.Orders.Order;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.Await;
 import dev.warren.local.Crashes;
 import dev.warren.local.TestDatabase;
@@ -44,7 +45,7 @@ class SagaJobsIT {
                     "deposit",
                     s -> s.call(REPAY, it -> it).timeout(ofSeconds(20)).retries(Retries.times(9, ofMillis(300))));
 
-    private final TestDatabase tables = TestDatabase.fresh();
+    private final TestDatabase tables = Migrated.database();
 
     @AutoClose
     private final Workshop workshop = new Workshop((HikariDataSource) tables.pool());

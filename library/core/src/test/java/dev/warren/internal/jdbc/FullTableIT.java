@@ -51,7 +51,7 @@ class FullTableIT {
     private static final String INDEX_IS_WHOLE =
             "select indisvalid from pg_index where indexrelid = 'parcels_by_label'::regclass";
 
-    private final TestDatabase fresh = TestDatabase.fresh();
+    private final TestDatabase tables = Migrated.database();
     private final HikariDataSource ordinary = ordinaryConnections();
 
     @AfterEach
@@ -62,7 +62,7 @@ class FullTableIT {
     @Test
     void it_is_changed_by_instances_that_start_at_once_while_others_write_to_it() throws SQLException {
         parcels(ROWS);
-        try (var writer = new Writer(fresh);
+        try (var writer = new Writer(tables);
                 var report = inTransaction("set transaction isolation level repeatable read; select now()")) {
             var one = start(migrations("db/parcels"));
             var other = start(migrations("db/parcels"));
@@ -103,7 +103,7 @@ class FullTableIT {
     @Test
     void while_somebody_has_it_for_long_a_change_lets_others_pass_and_is_tried_again() throws SQLException {
         parcels(FEW);
-        try (var writer = new Writer(fresh)) {
+        try (var writer = new Writer(tables)) {
             try (var reader = inTransaction("select from parcels limit 1")) {
                 assertThatThrownBy(() -> migrations("db/parcels").run())
                         .isInstanceOf(MigrationsDelayed.class)
@@ -153,7 +153,7 @@ class FullTableIT {
             var seen = new CopyOnWriteArrayList<String>();
             try (var ofOtherRole = new MigrationProgress(ordinary)) {
                 ofOtherRole.tell(Duration.ofMillis(100), seen::add);
-                await().until(() -> seen.stream().anyMatch(it -> it.contains(fresh.owner())));
+                await().until(() -> seen.stream().anyMatch(it -> it.contains(tables.owner())));
             }
             report.commit();
             migrating.join();
@@ -191,11 +191,11 @@ class FullTableIT {
                 "idle_session_timeout"
             })
     void changes_may_take_hours_whatever_the_service_and_the_role_are_allowed(String limit) throws SQLException {
-        execute("alter role %s set %s = '20s'".formatted(fresh.owner(), limit));
+        execute("alter role %s set %s = '20s'".formatted(tables.owner(), limit));
 
         try (var patient = MigrationConnections.ownPool(
                                 ordinary,
-                                new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null))
+                                new MigrationsConfiguration(tables.owner(), tables.password(), true, false, true, null))
                         .orElseThrow();
                 var connection = MigrationSessions.of(patient).getConnection();
                 var statement = connection.createStatement();
@@ -226,7 +226,7 @@ class FullTableIT {
     private Migrations migrations(String folder) {
         return new Migrations(
                 ordinary,
-                new MigrationsConfiguration(fresh.owner(), fresh.password(), true, false, true, null),
+                new MigrationsConfiguration(tables.owner(), tables.password(), true, false, true, null),
                 List.of(
                         new Series("classpath:db/messaging", "messaging_schema_history"),
                         new Series("classpath:" + folder, "parcels_schema_history")),
@@ -236,9 +236,9 @@ class FullTableIT {
     /** As a service has them. */
     private HikariDataSource ordinaryConnections() {
         var pool = new HikariDataSource();
-        pool.setJdbcUrl(fresh.jdbcUrl());
-        pool.setUsername(fresh.user());
-        pool.setPassword(fresh.password());
+        pool.setJdbcUrl(tables.jdbcUrl());
+        pool.setUsername(tables.user());
+        pool.setPassword(tables.password());
         pool.setMaximumPoolSize(2);
         pool.setInitializationFailTimeout(-1);
         pool.addDataSourceProperty(
@@ -248,7 +248,7 @@ class FullTableIT {
     }
 
     private Connection owners() throws SQLException {
-        return DriverManager.getConnection(fresh.jdbcUrl(), fresh.owner(), fresh.password());
+        return DriverManager.getConnection(tables.jdbcUrl(), tables.owner(), tables.password());
     }
 
     /** Whose transaction has begun with that, for the caller to end. */

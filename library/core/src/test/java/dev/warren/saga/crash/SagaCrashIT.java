@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.ChildJvm;
 import dev.warren.Warren;
 import dev.warren.fixtures.TestSeed;
+import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.support.FailPoint;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
@@ -61,8 +62,8 @@ class SagaCrashIT {
     private final long seed = TestSeed.of(SagaCrashIT.class);
     private final Random random = new Random(seed);
     private final List<Instance> running = new ArrayList<>();
-    private final TestDatabase agencyDatabase = TestDatabase.fresh();
-    private final TestDatabase participantsDatabase = TestDatabase.fresh();
+    private final TestDatabase agencyDatabase = Migrated.database();
+    private final TestDatabase participantsDatabase = Migrated.database();
     private int crashes;
 
     @AutoClose
