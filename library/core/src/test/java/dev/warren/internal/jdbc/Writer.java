@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /** The release before: adds a parcel and changes an older one, again and again, each in a transaction of its own. */
 final class Writer implements AutoCloseable {
@@ -32,6 +33,8 @@ final class Writer implements AutoCloseable {
                 change.setLong(1, ++written);
                 change.executeUpdate();
                 longestNanos = Math.max(longestNanos, System.nanoTime() - began);
+                // Only limits the load, which would otherwise take a whole core.
+                LockSupport.parkNanos(2_000_000);
             }
         } catch (SQLException e) {
             throw new IllegalStateException(e);
