@@ -59,8 +59,7 @@ class BrokerLimitsIT {
 
     @BeforeAll
     static void start_a_broker() {
-        node = TestNodes.dedicated();
-        limitMessagesTo(LIMIT);
+        node = TestNodes.dedicated(RabbitInstallation.find().orElseThrow(), "max_message_size = " + LIMIT + "\n");
     }
 
     @AfterAll
