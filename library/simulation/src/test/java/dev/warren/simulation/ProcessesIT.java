@@ -16,6 +16,9 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.WarrenBuilder;
+import dev.warren.fixtures.DatabaseTemplate;
+import dev.warren.internal.jdbc.MessagingConfiguration.MigrationsConfiguration;
+import dev.warren.internal.jdbc.Migrations;
 import dev.warren.local.Await;
 import dev.warren.local.TestBroker;
 import dev.warren.local.TestDatabase;
@@ -85,12 +88,15 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ProcessesIT {
 
+    /** The update keeps a service from taking the age of the template for an outage. */
+    private static final DatabaseTemplate MIGRATED =
+            new DatabaseTemplate(ProcessesIT::migrate, "update publishing set last_at = now()");
+
     @AutoClose
     private final TestVhost vhost = TestBroker.freshVhost();
 
     @AutoClose
-    private final HikariDataSource database =
-            (HikariDataSource) TestDatabase.fresh().pool();
+    private final HikariDataSource database = (HikariDataSource) MIGRATED.copy().pool();
 
     private final List<Object> seen = new CopyOnWriteArrayList<>();
     private Warren warren;
@@ -99,6 +105,12 @@ class ProcessesIT {
     @AfterEach
     void stop() throws InterruptedException {
         warren.close();
+    }
+
+    private static void migrate(TestDatabase template) throws SQLException {
+        try (var pool = (HikariDataSource) template.pool()) {
+            new Migrations(pool, new MigrationsConfiguration(null, null, false, false, false, null)).run();
+        }
     }
 
     private WarrenBuilder service(SagaDefinition<?> definition) {
