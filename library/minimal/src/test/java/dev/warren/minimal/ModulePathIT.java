@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ModulePathIT {
 
+    /** Both programs exit before the optimizing compiler pays off. */
+    private static final String WITHOUT_C2 = "-XX:TieredStopAtLevel=1";
+
     @TempDir
     Path folder;
 
@@ -32,6 +35,7 @@ class ModulePathIT {
         String classes = folder.resolve("classes").toString();
         run(
                 "javac",
+                "-J" + WITHOUT_C2,
                 "-p",
                 jars(),
                 "-d",
@@ -43,6 +47,7 @@ class ModulePathIT {
         try (var vhost = TestBroker.freshVhost()) {
             String output = run(
                     "java",
+                    WITHOUT_C2,
                     "-p",
                     jars() + File.pathSeparator + classes,
                     "-m",
