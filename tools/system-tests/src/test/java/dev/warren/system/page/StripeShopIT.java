@@ -76,7 +76,7 @@ class StripeShopIT {
     private final CheckoutPage checkout = new CheckoutPage();
 
     private void restart(Site.Extras extras) {
-        Stream.of("payment-service", "order-service", "user-service")
+        Stream.of("payment-service", "order-service")
                 .map(system::service)
                 .parallel()
                 .forEach(service -> {
@@ -94,7 +94,6 @@ class StripeShopIT {
         var environment = new HashMap<>(StripeStandIn.environment(rig.stripe().uri()));
         environment.put("EDGE_CORS_ALLOWED_ORIGINS", checkout.origin());
         environment.put("ORDERS_RETURN_URLS", checkout.origin());
-        environment.put("USERS_CREDIT_LIMITS", "false");
         restart(new Site.Extras(List.of(), environment));
         user = register("stripe@example.com");
         leftAlone = place(user, "pm_card_threeDSecure2Required");
