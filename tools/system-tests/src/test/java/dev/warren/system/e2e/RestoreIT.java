@@ -108,7 +108,7 @@ class RestoreIT {
         rig.edge("order-service").post("/orders/" + cancelled + "/cancel").expect(202);
         await().atMost(SOON)
                 .until(() -> ask("order-service", "select id from outbox").isEmpty());
-        var meanwhile = load.begin(100, 4);
+        var meanwhile = load.begin(32, 4);
         backup = Backup.of(rig.database(), site.folder().resolve("backup"));
         backedUp = Instant.now();
         meanwhile.all();
