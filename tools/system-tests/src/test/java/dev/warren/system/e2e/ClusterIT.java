@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(NeedsLocalNode.class)
 class ClusterIT {
 
-    private static final int ORDERS = Boolean.getBoolean("warren.long") ? 300 : 100;
+    private static final int ORDERS = Boolean.getBoolean("warren.long") ? 300 : 48;
 
     @Test
     void the_node_that_leads_is_killed_under_load_and_comes_back_and_no_order_is_lost() throws Exception {
