@@ -58,7 +58,7 @@ class BadInputsIT {
     private static final int AT_A_TIME = 16;
 
     /** Between two healthy orders. */
-    private static final Duration APART = Duration.ofMillis(250);
+    private static final Duration APART = Duration.ofMillis(600);
 
     private static final String MOST =
             "select percentile_disc(0.9) within group (order by extract(epoch from updated_at - placed_at) * 1000)::bigint from orders where user_id = '%s'";
