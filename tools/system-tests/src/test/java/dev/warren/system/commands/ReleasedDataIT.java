@@ -9,17 +9,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.management.ManagementApi;
+import dev.warren.system.admin.SettingsCommand;
 import dev.warren.system.http.Edge;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.PreviousStart;
 import dev.warren.system.launcher.WarmShop;
 import dev.warren.system.rig.NeedsNoSystem;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 
 /**
  * Starts this version on the data of each released format: the folder {@code .warren} of a system whose services were
@@ -102,7 +108,7 @@ class ReleasedDataIT {
                 management.get("password").asText());
         restoreQueues(format, broker, "warren");
 
-        assertContinued(format);
+        assertContinued(format, () -> project.warren("settings", "list"));
     }
 
     @ParameterizedTest
@@ -112,13 +118,24 @@ class ReleasedDataIT {
         if (shop == null) {
             shop = new WarmShop();
         }
+        var home = new Home(project.folder());
         String vhost = "format-" + format.getFileName();
         try (AutoCloseable services = shop::stop) {
-            orders = shop.start(new Home(project.folder()), vhost, KEEP_KEYS);
+            orders = shop.start(home, vhost, KEEP_KEYS);
             restoreQueues(format, shop.broker(), vhost);
 
-            assertContinued(format);
+            assertContinued(format, () -> listSettings(home));
         }
+        // Both up and down begin by reading this.
+        assertThat(PreviousStart.load(home)).isNotNull();
+    }
+
+    private static String listSettings(Home home) {
+        var output = new StringWriter();
+        var command = new CommandLine(new SettingsCommand()).setOut(new PrintWriter(output));
+        assertThat(command.execute("list", "--file", home.settings().toString()))
+                .isZero();
+        return output.toString();
     }
 
     private void unpack(Path format) {
@@ -127,7 +144,7 @@ class ReleasedDataIT {
         assertThat(unpacked.succeeded()).as(unpacked.tail()).isTrue();
     }
 
-    private void assertContinued(Path format) throws Exception {
+    private void assertContinued(Path format, Callable<String> listedSettings) throws Exception {
         JsonNode expected = JSON.readTree(format.resolve("expected.json").toFile());
         assertThat(expected.get("wait for the provider, then end as CONFIRMED"))
                 .isNotEmpty()
@@ -157,7 +174,7 @@ class ReleasedDataIT {
         }
         assertExportIsUnchanged(expected.path("export"));
         for (var setting : expected.path("live settings").properties()) {
-            assertThat(project.warren("settings", "list").lines())
+            assertThat(listedSettings.call().lines())
                     .anyMatch(line -> line.contains(setting.getKey())
                             && line.contains(setting.getValue().asText()));
         }

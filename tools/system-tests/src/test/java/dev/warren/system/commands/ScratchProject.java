@@ -9,6 +9,8 @@ import dev.warren.local.internal.system.Folders;
 import dev.warren.local.internal.system.Jvm;
 import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
+import dev.warren.system.launcher.DatabasePart;
+import dev.warren.system.launcher.Home;
 import dev.warren.system.shop.Service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +36,7 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
             String.join(" ", Jvm.SHORT_LIVED) + " -XX:CompileThresholdScaling=2 -XX:-AutoCreateSharedArchive";
 
     private final Path folder = TestFolders.create("project");
+    private boolean hasRunCommand;
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
@@ -53,8 +56,11 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
-        if (Files.exists(folder.resolve(".warren"))) {
+        if (hasRunCommand) {
             warren("down");
+        } else if (Files.exists(folder.resolve(".warren"))) {
+            // The test can have started only the database, which needs no further JVM to stop.
+            new DatabasePart(new Home(folder), Map.of()).stop();
         }
         Folders.delete(folder);
     }
@@ -70,14 +76,14 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
 
     /** Runs a command that must fail, and returns its output. */
     String attempt(String... arguments) throws IOException, InterruptedException {
-        Process process = Script.warren(folder, arguments).start();
+        Process process = command(arguments).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isNotZero();
         return output;
     }
 
     String warren(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder builder = Script.warren(folder, arguments);
+        ProcessBuilder builder = command(arguments);
         if (arguments[0].equals("up")) {
             builder.environment().put("_JAVA_OPTIONS", SHORT_LIVED);
         }
@@ -86,5 +92,10 @@ final class ScratchProject implements BeforeEachCallback, AfterEachCallback {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
+    }
+
+    private ProcessBuilder command(String... arguments) {
+        hasRunCommand = true;
+        return Script.warren(folder, arguments);
     }
 }
