@@ -10,9 +10,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.system.load.Orders;
 import dev.warren.system.rig.Rig;
-import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
-import dev.warren.system.rig.Site.Extras;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
@@ -26,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +46,7 @@ class NginxIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private static Rig system;
-    private static ServiceProcess trusting;
+    private static int port;
     private static String location;
     private static Nginx documented;
 
@@ -60,11 +57,9 @@ class NginxIT {
         system = rig;
         Matcher example = Pattern.compile("(?s)```nginx\n(.*?)```").matcher(Files.readString(DOCUMENTATION));
         assertThat(example.find()).isTrue();
-        trusting = rig.add("order-service");
+        port = rig.service("order-service").port();
         location = example.group(1);
-        documented = new Nginx(location, trusting.port());
-        trusting.launch(new Extras(List.of(), Map.of("EDGE_PROXIES_TRUSTED", "127.0.0.1")));
-        trusting.awaitReady();
+        documented = new Nginx(location, port);
     }
 
     @AfterAll
@@ -72,8 +67,6 @@ class NginxIT {
         if (documented != null) {
             documented.close();
         }
-        system.remove(trusting);
-        system.awaitReady();
     }
 
     private HttpResponse<String> ask(String method, URI uri, String body, String... headers) throws Exception {
@@ -135,7 +128,7 @@ class NginxIT {
 
     @Test
     void the_feed_speaks_at_once_however_nginx_asks() throws Exception {
-        try (var plain = new Nginx(DEFAULT, trusting.port())) {
+        try (var plain = new Nginx(DEFAULT, port)) {
             for (URI base : List.of(plain.uri(), documented.uri())) {
                 var request = HttpRequest.newBuilder(URI.create(base + "/warren/events"))
                         .timeout(SOON);
@@ -151,7 +144,7 @@ class NginxIT {
     @ParameterizedTest
     @ValueSource(ints = {70_000, 900_000})
     void a_body_that_is_too_large_is_refused_with_the_reason(int bytes) throws Exception {
-        try (var plain = new Nginx(DEFAULT, trusting.port())) {
+        try (var plain = new Nginx(DEFAULT, port)) {
             for (URI base : List.of(plain.uri(), documented.uri())) {
                 var refused = ask("POST", URI.create(base + "/warren/orders"), "x".repeat(bytes));
 

@@ -71,6 +71,9 @@ public final class SharedRig implements ExecutionCondition, ParameterResolver, T
     /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */
     private static final Map<String, String> RARE_REBINDING = Map.of("MESSAGING_BINDINGS_INTERVAL", "1h");
 
+    /** NginxIT needs this. The browser tests use a shop that trusts no proxy. */
+    private static final Map<String, String> TRUSTED_PROXY = Map.of("EDGE_PROXIES_TRUSTED", "127.0.0.1");
+
     /** Whether only the main tests run. They keep their logs apart, because a full run has both kinds. */
     private static final boolean QUICK = Boolean.getBoolean("warren.test.quick");
 
@@ -149,6 +152,7 @@ public final class SharedRig implements ExecutionCondition, ParameterResolver, T
                                         .with(SLOWER_HEARTBEATS)
                                         .with(RARE_REBINDING)
                                         .with(name.equals("second") ? NO_CDS_DUMP : FREQUENT_CLEANUP)
+                                        .with(name.equals("second") ? Map.of() : TRUSTED_PROXY)
                                         .with(JVM_FLAGS))
                                 .start(),
                         Rig.class);
