@@ -2,7 +2,9 @@ package dev.warren.system.rig;
 
 import dev.warren.fixtures.NeedsLocalNode;
 import dev.warren.local.Await;
+import dev.warren.system.rig.Site.Extras;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Order;
@@ -65,7 +67,10 @@ public final class SharedRig implements ExecutionCondition, ParameterResolver, T
     /** The first shared rig writes the CDS archives. A rig that starts beside it would write the same files again. */
     public static final Map<String, String> NO_CDS_DUMP = Map.of("_JAVA_OPTIONS", "-XX:-AutoCreateSharedArchive");
 
-    /** ShopRowsReadIT counts the rows that the cleanup reads, so it must run during that test. */
+    /**
+     * ShopRowsReadIT counts the rows that the cleanup reads, so it must run during that test. No service is restarted
+     * before it, so only the first processes have this setting.
+     */
     private static final Map<String, String> FREQUENT_CLEANUP = Map.of("MESSAGING_RETENTION_INTERVAL", "3s");
 
     /** Tests remove a binding and expect it to stay removed, but a service restores its bindings once per interval. */
@@ -145,17 +150,20 @@ public final class SharedRig implements ExecutionCondition, ParameterResolver, T
 
     private static Rig of(ExtensionContext context) {
         discardIfUnfit(context);
-        return store(context)
-                .getOrComputeIfAbsent(
-                        name(context),
-                        name -> create(Site.ofTest(name)
-                                        .with(SLOWER_HEARTBEATS)
-                                        .with(RARE_REBINDING)
-                                        .with(name.equals("second") ? NO_CDS_DUMP : FREQUENT_CLEANUP)
-                                        .with(name.equals("second") ? Map.of() : TRUSTED_PROXY)
-                                        .with(JVM_FLAGS))
-                                .start(),
-                        Rig.class);
+        return store(context).getOrComputeIfAbsent(name(context), SharedRig::start, Rig.class);
+    }
+
+    private static Rig start(String name) {
+        boolean isSecond = name.equals("second");
+        Rig rig = create(Site.ofTest(name)
+                .with(SLOWER_HEARTBEATS)
+                .with(RARE_REBINDING)
+                .with(isSecond ? NO_CDS_DUMP : TRUSTED_PROXY)
+                .with(JVM_FLAGS));
+        Extras extras = isSecond ? Extras.NONE : new Extras(List.of(), FREQUENT_CLEANUP);
+        rig.services().forEach(service -> service.launch(extras));
+        rig.awaitReady();
+        return rig;
     }
 
     private static void discardIfUnfit(ExtensionContext context) {
