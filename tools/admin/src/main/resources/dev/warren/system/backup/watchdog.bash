@@ -15,20 +15,21 @@ mark=WARREN_BACKUP_CALL=$$
 archive_status=
 [[ ! " $* " =~ \ backup\ .*--pg1-path=([^ ]+) ]] || archive_status=${BASH_REMATCH[1]}/pg_wal/archive_status
 
-# A slow upload of log shows its progress to that backup by touching its status file.
+# A slow upload of log shows its progress to that backup in the access time of its status file. The time of
+# modification tells how far the archive is behind.
 status_file=
 [[ ! " $* " =~ \ archive-push\ ([^ ]+)/([^ ]+) ]] || status_file=${BASH_REMATCH[1]}/archive_status/${BASH_REMATCH[2]}.ready
 
 look_at_log() {
   [[ $archive_status ]] || return 0
   ready=("$archive_status"/*.ready)
-  touched=$(stat -c %y "${ready[0]}" 2>/dev/null)
+  touched=$(stat -c %x "${ready[0]}" 2>/dev/null)
 }
 
 log_has_advanced() {
   [[ $touched ]] || return 1
   local now
-  if now=$(stat -c %y "${ready[0]}" 2>/dev/null); then
+  if now=$(stat -c %x "${ready[0]}" 2>/dev/null); then
     [[ $now != "$touched" ]]
   else
     # A single file is no backlog, or the usual uploads would hide a backup that hangs.
@@ -64,7 +65,7 @@ await_end() {
     pids=$(processes)
     now=$(bytes_moved $pids)
     # The first step does not count, because even an upload that hangs has read its program and its file.
-    [[ ! $status_file ]] || ((before == 0 || now - before < least_bytes)) || touch -c "$status_file"
+    [[ ! $status_file ]] || ((before == 0 || now - before < least_bytes)) || touch -ac "$status_file"
     # The sum falls when a worker or a connection ends.
     if ((now < before || now - before >= least_bytes)) || waits_for_disk $pids; then
       idle=0 before=$now

@@ -7,8 +7,10 @@ import dev.warren.local.Await;
 import dev.warren.local.internal.system.Command;
 import dev.warren.local.internal.system.Command.Outcome;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,15 +49,18 @@ class WatchdogTest {
     @Test
     void a_backup_may_wait_longer_than_the_limit_for_one_slow_upload() throws IOException {
         Path file = Files.createFile(status().resolve("010.ready"));
-        long created = file.toFile().lastModified();
+        BasicFileAttributes created = attributes(file);
         var upload = CompletableFuture.supplyAsync(() -> upload(
                 "open F, '>/dev/null'; while (-e '010.ready') { syswrite F, 'x' x 65536; select $x, $x, $x, 0.2 }"));
         try {
-            assertThat(Await.until(Await.LIMIT, () -> file.toFile().lastModified() != created))
+            assertThat(Await.until(Await.LIMIT, () -> !attributes(file).lastAccessTime().equals(created.lastAccessTime())))
                     .isTrue();
             Outcome outcome = backUp(0, "sleep 6");
 
             assertThat(outcome.exitCode()).as(outcome.tail()).isZero();
+            assertThat(attributes(file).lastModifiedTime())
+                    .as("how far the archive is behind")
+                    .isEqualTo(created.lastModifiedTime());
         } finally {
             Files.delete(file);
         }
@@ -65,12 +70,12 @@ class WatchdogTest {
     @Test
     void an_upload_that_hangs_shows_no_progress_to_a_backup() throws IOException {
         Path file = Files.createFile(status().resolve("010.ready"));
-        long created = file.toFile().lastModified();
+        BasicFileAttributes created = attributes(file);
 
         Outcome outcome = upload("open F, '>/dev/null'; syswrite F, 'x' x 65536; sleep 120");
 
         assertThat(outcome.exitCode()).as(outcome.tail()).isEqualTo(Watchdog.STALLED);
-        assertThat(file.toFile().lastModified()).isEqualTo(created);
+        assertThat(attributes(file).lastAccessTime()).isEqualTo(created.lastAccessTime());
     }
 
     @Test
@@ -104,6 +109,14 @@ class WatchdogTest {
         words.addAll(List.of("-e", "chdir $ENV{STATUS} or die; " + perl));
         words.addAll(List.of(arguments));
         return new Command(words, Map.of("STATUS", status().toString())).run();
+    }
+
+    private static BasicFileAttributes attributes(Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Path status() {
