@@ -40,7 +40,6 @@ public final class ContinuousBackup {
     private final Clock clock;
     private final Consumer<String> out;
     private volatile @Nullable LogWatch log;
-    private volatile boolean lastWatchFailed;
 
     public ContinuousBackup(Server server, Clock clock, Consumer<String> out) {
         this.server = server;
@@ -223,23 +222,16 @@ public final class ContinuousBackup {
         if (command.isEmpty()) {
             return;
         }
-        // A restored copy may have gone live while this server was cut off.
-        boolean wasCutOff = lastWatchFailed;
-        lastWatchFailed = true;
         server.folders().save(cluster);
         // Even an idle shop then sends log, by which a restored copy knows that this one still runs.
         cluster.sql("select pg_current_xact_id()");
-        LogWatch watched = log;
-        if (wasCutOff || watched == null || !watched.command().equals(command.get())) {
-            follow(command.get().pgBackRest().series(), command.get());
-            watched = log;
-        }
-        Instant sent = Optional.ofNullable(watched)
+        // A restored copy may have gone live while this server was cut off or suspended.
+        follow(command.get().pgBackRest().series(), command.get());
+        Instant sent = Optional.ofNullable(log)
                 .flatMap(it -> it.sentUntil(cluster))
                 .orElseThrow(() -> new LocalException(
                         "BACKUP_FAILED", "the destination lacks a part of the data. A full backup will follow."));
         report(LOG_METRIC, String.valueOf(sent.getEpochSecond()));
-        lastWatchFailed = false;
     }
 
     private void requireOwn(List<Series> all, ArchiveCommand command) {

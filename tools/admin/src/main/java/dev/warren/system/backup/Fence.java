@@ -2,7 +2,7 @@ package dev.warren.system.backup;
 
 /**
  * Locks the services out of their databases, without which they accept no order, charge nothing and send nothing. It
- * outlasts a restart. The superuser is exempt, so the operator's tools can still read and save the data.
+ * outlasts a restart. The superuser is exempt, so the operator can still read and save the data.
  */
 final class Fence {
 

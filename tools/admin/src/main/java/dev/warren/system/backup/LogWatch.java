@@ -35,10 +35,6 @@ final class LogWatch {
         return command.equals(otherCommand) && backup.equals(otherBackup);
     }
 
-    ArchiveCommand command() {
-        return command;
-    }
-
     /** Returns the time since which a file has waited for its upload, or else now. Empty if the log has a gap. */
     synchronized Optional<Instant> sentUntil(Cluster cluster) {
         String[] unsent = cluster.sql(OLDEST_UNSENT).split("\\|", -1);

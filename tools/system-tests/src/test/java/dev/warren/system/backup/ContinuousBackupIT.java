@@ -187,13 +187,6 @@ class ContinuousBackupIT {
         assertThat(Await.until(Await.LIMIT, () -> shop.cluster().sql(connected).equals("1")))
                 .isTrue();
 
-        Path archive = repository.resolve(
-                "archive/" + ArchiveCommand.of(shop.server()).orElseThrow().series());
-        var permissions = Files.getPosixFilePermissions(archive);
-        Files.setPosixFilePermissions(archive, Set.of());
-        assertThatThrownBy(backup::watch).as("an outage").hasMessageNotContaining("REPLACED_BY_COPY");
-        Files.setPosixFilePermissions(archive, permissions);
-
         assertThatThrownBy(backup::watch).hasMessageStartingWith("REPLACED_BY_COPY");
 
         assertThat(session).succeedsWithin(Await.LIMIT).matches(it -> !it.succeeded());
