@@ -139,7 +139,7 @@ public final class ContinuousBackup {
 
     private void maintain(ArchiveCommand command) throws IOException {
         PgBackRest pgBackRest = command.pgBackRest();
-        List<Series> all = pgBackRest.series();
+        List<Series> all = finishVerification(command);
         Optional<String> reason = reasonForFullBackup(all, command);
         if (reason.isPresent()) {
             out.accept("Making a full backup, because %s …".formatted(reason.get()));
@@ -157,6 +157,25 @@ public final class ContinuousBackup {
         } else {
             deleteExpiredSeries(all, pgBackRest);
         }
+    }
+
+    /** Nothing expires while the newest backup is unverified. Returns the series at the destination. */
+    private List<Series> finishVerification(ArchiveCommand command) {
+        List<Series> all = command.pgBackRest().series();
+        requireOwn(all, command);
+        Optional<Backup> interrupted = own(all, command)
+                .flatMap(it -> it.backups().stream().findFirst())
+                .filter(it -> !it.isVerified() && !it.isDamaged());
+        if (interrupted.isEmpty()) {
+            return all;
+        }
+        try {
+            command.pgBackRest().verify(command.series(), interrupted.get());
+        } catch (LocalException e) {
+            // A new backup must still be attempted.
+            out.accept(e.getMessage());
+        }
+        return command.pgBackRest().series();
     }
 
     /** Deletes what has expired. It also runs before a new backup, which a full destination would refuse. */

@@ -158,6 +158,12 @@ record PgBackRest(Watchdog watchdog, Path folder) {
         if (backup.isDamaged()) {
             return Optional.of(made.tail());
         }
+        verify(series, backup);
+        return Optional.empty();
+    }
+
+    /** Reads the backup back, and marks it as verified. */
+    void verify(String series, Backup backup) {
         String set = "--set=" + backup.label();
         Outcome verified = run(series, "verify", "--output=text", "--verbose", set);
         // It exits with 0 even if a file is damaged.
@@ -168,7 +174,6 @@ record PgBackRest(Watchdog watchdog, Path folder) {
                     "BACKUP_FAILED", "the destination did not return what was written to it:\n" + verified.tail());
         }
         run(series, "annotate", set, "--annotation=verified=yes");
-        return Optional.empty();
     }
 
     /**

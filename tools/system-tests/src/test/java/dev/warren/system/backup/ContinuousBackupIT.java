@@ -300,10 +300,17 @@ class ContinuousBackupIT {
         shop.awaitUnsentFiles(0);
         assertThat(restore(destination, null).orders()).hasSize(8);
 
-        // A verification writes no file, so only its traffic shows its progress.
         Series series = series();
-        sftp.begin(Fault.SLOW);
         String newest = "--set=" + series.backups().getFirst().label();
+        PgBackRest.of(destination, shop.server()).run(series.name(), "annotate", newest, "--annotation=verified=");
+        assertThat(series().backups().getFirst().isVerified()).isFalse();
+        backup.maintain();
+        assertThat(series().backups())
+                .as("an interrupted verification is repeated, without a new backup")
+                .isEqualTo(series.backups());
+
+        // A verification writes no file, so only its traffic shows its progress.
+        sftp.begin(Fault.SLOW);
         PgBackRest.of(destination, watchful).run(series.name(), "verify", newest);
     }
 
