@@ -32,8 +32,8 @@ public final class ContinuousBackup {
     private static final String FULL_METRIC = "backup";
     private static final String LOG_METRIC = "backup_log";
     private static final String DAMAGE_METRIC = "backup_damage";
-    private static final String LEFT_BEHIND = "The backups at the earlier destination no longer expire, and they keep"
-            + " erased users. Delete them when you no longer need to go back to their time.";
+    private static final String LEFT_BEHIND = "If you have changed SHOP_BACKUP_TO, the backups at the earlier destination"
+            + " no longer expire, and they keep erased users. Delete them when you no longer need them.";
 
     private final Server server;
     private final Cluster cluster;
@@ -98,22 +98,27 @@ public final class ContinuousBackup {
         requireOwn(all, command);
         server.folders().save(cluster);
         if (!isInEffect || own(all, command).flatMap(Series::newestVerified).isEmpty()) {
-            begin(command);
+            begin(command, before);
         }
-        if (before.isPresent() && own(all, command).isEmpty()) {
+        if (before.isPresent() && !isInEffect) {
             out.accept(LEFT_BEHIND);
         }
         Fence.lift(cluster);
     }
 
-    private void begin(ArchiveCommand command) throws IOException {
+    private void begin(ArchiveCommand command, Optional<ArchiveCommand> before) throws IOException {
         try (FileChannel _ = server.lock()) {
             command.pgBackRest().run(command.series(), cluster, "stanza-create");
             command.apply(cluster);
+            try {
+                // The daily backup may have changed the destination while this waited for the lock.
+                makeRoom(command.pgBackRest().series(), command);
+                maintain(command);
+            } catch (LocalException e) {
+                before.ifPresent(it -> it.apply(cluster));
+                throw e;
+            }
             deleteOtherConfigurations(command.pgBackRest());
-            // The daily backup may have changed the destination while this waited for the lock.
-            makeRoom(command.pgBackRest().series(), command);
-            maintain(command);
         }
         // There is no log to watch if the only backup has damaged pages.
         if (log != null) {

@@ -257,6 +257,21 @@ class ContinuousBackupIT {
         nextWeek.maintain();
         assertThat(shop.metric("backup_damage")).isEqualTo(Instant.EPOCH);
         assertThat(series().backups()).singleElement().matches(it -> it.isVerified() && !it.equals(sound));
+
+        keeps_its_destination_if_the_first_backup_to_another_fails();
+    }
+
+    private void keeps_its_destination_if_the_first_backup_to_another_fails() throws IOException {
+        Path elsewhere = Cluster.giveToOwner(Files.createDirectory(root.resolve("elsewhere")));
+        var other = destination("another", Map.of("repo1-path", elsewhere.toString(), "repo1-retention-full", "7"));
+        Path unreadable = Files.createDirectory(
+                shop.cluster().data().resolve("unreadable"), PosixFilePermissions.asFileAttribute(Set.of()));
+
+        assertThatThrownBy(() -> backup.enable(other)).hasMessageContaining("pgbackrest backup failed");
+
+        Files.delete(unreadable);
+        PgBackRest inEffect = ArchiveCommand.of(shop.server()).orElseThrow().pgBackRest();
+        assertThat(inEffect.series().getFirst().backups()).isEqualTo(series().backups());
     }
 
     @Test
@@ -337,7 +352,7 @@ class ContinuousBackupIT {
 
     private Destination destination(String passphrase, Map<String, String> retention) throws IOException {
         var options = new HashMap<>(retention);
-        options.put("repo1-path", repository.toString());
+        options.putIfAbsent("repo1-path", repository.toString());
         options.put("repo1-cipher-pass", passphrase);
         options.put("archive-push-queue-max", "64MiB");
         return sftp.destination(options);
