@@ -26,8 +26,8 @@ class BrokerAwayIT {
                 world.command(service, tally, 3);
                 world.command(service, tally, 4);
                 assertThat(service.path.isPublishing()).isFalse();
-                await().untilAsserted(
-                                () -> assertThat(service.consumers.consumerProblem()).contains("Connection refused"));
+                await().untilAsserted(() ->
+                        assertThat(service.consumers.consumerProblem()).contains("Connection refused"));
                 assertThat(world.books.outbox()).isEqualTo(2);
                 door.open();
                 world.ask(tally, 5);
