@@ -69,7 +69,8 @@ public final class ContinuousBackup {
      * destination that is already in effect is only reported, because it must not keep the shop from starting. So are
      * damaged pages.
      *
-     * @throws LocalException if the destination cannot be used; the earlier one then stays in effect
+     * @throws LocalException if the destination cannot be used; the earlier one then stays in effect, unless
+     *     the new one has or may have a backup
      */
     public void enable(Destination destination) throws IOException {
         Optional<ArchiveCommand> before = ArchiveCommand.of(server);
@@ -115,7 +116,11 @@ public final class ContinuousBackup {
                 makeRoom(command.pgBackRest().series(), command);
                 maintain(command);
             } catch (LocalException e) {
-                before.ifPresent(it -> it.apply(cluster));
+                // A restore would accept a backup at the new destination, so the log must then keep going there.
+                if (own(command.pgBackRest().series(), command).stream()
+                        .allMatch(it -> it.backups().isEmpty())) {
+                    before.ifPresent(it -> it.apply(cluster));
+                }
                 throw e;
             }
             deleteOtherConfigurations(command.pgBackRest());

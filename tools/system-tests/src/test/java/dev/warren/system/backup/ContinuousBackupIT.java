@@ -269,9 +269,17 @@ class ContinuousBackupIT {
 
         assertThatThrownBy(() -> backup.enable(other)).hasMessageContaining("pgbackrest backup failed");
 
-        Files.delete(unreadable);
         PgBackRest inEffect = ArchiveCommand.of(shop.server()).orElseThrow().pgBackRest();
         assertThat(inEffect.series().getFirst().backups()).isEqualTo(series().backups());
+
+        var hasBackup = destination("the right passphrase");
+        var nextWeek = new ContinuousBackup(shop.server(), Clock.offset(NOW, Duration.ofDays(8)), printed::add);
+        assertThatThrownBy(() -> nextWeek.enable(hasBackup)).hasMessageContaining("pgbackrest backup failed");
+
+        Files.delete(unreadable);
+        assertThat(ArchiveCommand.of(shop.server()).orElseThrow().pgBackRest())
+                .as("a destination with a backup must get the log")
+                .isEqualTo(PgBackRest.of(hasBackup, shop.server()));
     }
 
     @Test
