@@ -180,7 +180,7 @@ public final class ContinuousBackup {
             return all;
         }
         try {
-            command.pgBackRest().verify(command.series(), interrupted.get());
+            command.pgBackRest().verify(command.series(), interrupted.get()).ifPresent(out);
         } catch (LocalException e) {
             // A new backup must still be attempted.
             out.accept(e.getMessage());

@@ -158,22 +158,25 @@ record PgBackRest(Watchdog watchdog, Path folder) {
         if (backup.isDamaged()) {
             return Optional.of(made.tail());
         }
-        verify(series, backup);
+        Optional<String> fault = verify(series, backup);
+        if (fault.isPresent()) {
+            // A restore must not begin with it. This fails for the only backup, which the next attempt replaces.
+            tryToRun(1, series, List.of("expire", "--set=" + backup.label()));
+            throw new LocalException("BACKUP_FAILED", fault.get());
+        }
         return Optional.empty();
     }
 
-    /** Reads the backup back, and marks it as verified. */
-    void verify(String series, Backup backup) {
+    /** Reads the backup back, and marks it as verified. Returns the fault instead if a file is not as it was written. */
+    Optional<String> verify(String series, Backup backup) {
         String set = "--set=" + backup.label();
         Outcome verified = run(series, "verify", "--output=text", "--verbose", set);
         // It exits with 0 even if a file is damaged.
         if (!verified.lines().contains("status: ok")) {
-            // A restore must not begin with it. This fails for the only backup, which the next attempt replaces.
-            tryToRun(1, series, List.of("expire", set));
-            throw new LocalException(
-                    "BACKUP_FAILED", "the destination did not return what was written to it:\n" + verified.tail());
+            return Optional.of("the destination did not return what was written to it:\n" + verified.tail());
         }
         run(series, "annotate", set, "--annotation=verified=yes");
+        return Optional.empty();
     }
 
     /**
