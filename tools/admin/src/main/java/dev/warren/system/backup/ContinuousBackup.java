@@ -32,8 +32,9 @@ public final class ContinuousBackup {
     private static final String FULL_METRIC = "backup";
     private static final String LOG_METRIC = "backup_log";
     private static final String DAMAGE_METRIC = "backup_damage";
-    private static final String LEFT_BEHIND = "If you have changed SHOP_BACKUP_TO, the backups at the earlier destination"
-            + " no longer expire, and they keep erased users. Delete them when you no longer need them.";
+    private static final String LEFT_BEHIND =
+            "If you have changed SHOP_BACKUP_TO, the backups at the earlier destination"
+                    + " no longer expire, and they keep erased users. Delete them when you no longer need them.";
 
     private final Server server;
     private final Cluster cluster;

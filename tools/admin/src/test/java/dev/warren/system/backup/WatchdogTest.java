@@ -53,7 +53,9 @@ class WatchdogTest {
         var upload = CompletableFuture.supplyAsync(() -> upload(
                 "open F, '>/dev/null'; while (-e '010.ready') { syswrite F, 'x' x 65536; select $x, $x, $x, 0.2 }"));
         try {
-            assertThat(Await.until(Await.LIMIT, () -> !attributes(file).lastAccessTime().equals(created.lastAccessTime())))
+            assertThat(Await.until(
+                            Await.LIMIT,
+                            () -> !attributes(file).lastAccessTime().equals(created.lastAccessTime())))
                     .isTrue();
             Outcome outcome = backUp(0, "sleep 6");
 
