@@ -91,7 +91,8 @@ final class Inputs {
             case "newFailedRefund" -> failedRefund();
             case "owed" -> text("/payments/{newFailedRefund}", "/owed/0/id");
             case "owedAmount" -> client.get(fill("/payments/{newFailedRefund}")).at("/owed/0/amount");
-            case "owedVersion" -> text("/payments/{newFailedRefund}", "/version");
+            case "owedVersion" ->
+                client.get(fill("/payments/{newFailedRefund}")).get("version");
             case "newFailure" -> failedEmail();
             case "newWaiting" -> waitingOrder();
             case "newCause" -> after("{newWaiting}", "CUSTOMER");
