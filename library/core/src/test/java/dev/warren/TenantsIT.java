@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
+import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.internal.publish.Publisher;
 import dev.warren.messaging.database.Sql;
@@ -119,6 +120,27 @@ class TenantsIT {
             assertThat(north.texts("select name from north.done")).containsExactly("for north");
             assertThat(north.texts("select name from south.done")).containsExactly("for south");
         });
+    }
+
+    @Test
+    void the_manuals_interceptors_work_with_a_tenant_without_one_and_for_recurring_events() throws Exception {
+        Warren warren = north.start(Tenant.intercepting(north.service())
+                .recurring("tick", now -> now.plusSeconds(1), at -> new Job("tick " + at))
+                .on(Job.class, (job, transaction) -> transaction.publish(new Note(job.name())))
+                .on(Note.class, (note, it) -> Workshop.store(it, Tenant.current() + ": " + note.name())));
+
+        try (var _ = Tenant.enter("north")) {
+            north.publish(new Job("current"));
+        }
+        north.publish(new Job("none"));
+        warren.transact(transaction -> {
+            warren.publish(transaction, new Job("given"), Map.of("tenant", "south"));
+            return true;
+        });
+
+        await().untilAsserted(() -> assertThat(north.done())
+                .contains("north: current", "null: none", "south: given")
+                .anyMatch(it -> it.startsWith("null: tick")));
     }
 
     @Test

@@ -21,7 +21,8 @@ public interface PublishInterceptor {
      * Called before the event is stored. If it throws an exception, the event is not stored and the caller of
      * {@code publish} receives the exception.
      *
-     * @param headers a modifiable map with the headers from the caller and from earlier interceptors
+     * @param headers a modifiable map with the headers from the caller and from earlier interceptors. Putting
+     *     null, for example in code that has no tenant, leaves that header as it was
      */
     void intercept(Object event, Map<String, String> headers);
 }

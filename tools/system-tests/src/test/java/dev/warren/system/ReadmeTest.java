@@ -20,6 +20,7 @@ class ReadmeTest {
         "docs/shop/events.md, order-service/src/test/java/dev/warren/orders/RabbitListenerIT.java",
         "docs/library/quickstart.md, examples/plain-java/src/main/java/com/example/shop/Shop.java",
         "docs/library/production.md, library/core/src/test/java/dev/warren/BrokerCheckIT.java",
+        "docs/library/handlers.md, library/core/src/test/java/dev/warren/Tenant.java",
         "docs/shop/registry.md, library/streams/src/test/java/dev/warren/extras/streams/Stock.java",
         "docs/library/frameworks.md, examples/micronaut/src/main/java/com/example/shop/Orders.java",
         "docs/library/sagas.md, library/core/src/test/java/dev/warren/internal/saga/MatchByCommandTest.java",

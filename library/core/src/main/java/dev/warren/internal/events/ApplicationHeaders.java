@@ -3,7 +3,9 @@ package dev.warren.internal.events;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.amqp.MessageSize;
+import dev.warren.messaging.PublishInterceptor;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -30,6 +32,31 @@ public final class ApplicationHeaders {
                 headers.put(name, text);
             }
         });
+        return headers;
+    }
+
+    /**
+     * Returns the given headers after the interceptors have run. A null that an interceptor puts means that it has no
+     * value, so the header stays as it was.
+     *
+     * @throws IllegalArgumentException if {@link #check} refuses the result
+     */
+    public static Map<String, String> intercepted(
+            Object event, Map<String, String> given, Collection<PublishInterceptor> interceptors) {
+        Map<String, String> headers = new HashMap<>(given);
+        for (PublishInterceptor interceptor : interceptors) {
+            Map<String, String> before = headers;
+            var after = new HashMap<String, String>(before);
+            interceptor.intercept(event, after);
+            after.entrySet().removeIf(it -> it.getValue() == null && !before.containsKey(it.getKey()));
+            before.forEach((name, value) -> {
+                if (after.containsKey(name)) {
+                    after.putIfAbsent(name, value);
+                }
+            });
+            headers = after;
+        }
+        check(headers);
         return headers;
     }
 

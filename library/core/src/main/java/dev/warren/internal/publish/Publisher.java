@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -241,10 +240,7 @@ public final class Publisher {
     }
 
     private Map<String, String> intercepted(Object event, Map<String, String> given) {
-        var headers = new HashMap<>(given);
-        service.interceptors().forEach(interceptor -> interceptor.intercept(event, headers));
-        ApplicationHeaders.check(headers);
-        return headers;
+        return ApplicationHeaders.intercepted(event, given, service.interceptors());
     }
 
     /** Stores an occurrence of a recurring event, which begins a new trace. Of several with one id there is one. */

@@ -5,7 +5,6 @@ import dev.warren.messaging.ConsumeInterceptor;
 import dev.warren.messaging.MessageMetadata;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishInterceptor;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -60,9 +59,7 @@ public final class SagaInterceptors {
     }
 
     private Map<String, String> headers(Object data) {
-        var headers = new HashMap<String, String>();
-        publishing.forEach(it -> it.intercept(data, headers));
-        ApplicationHeaders.check(headers);
+        Map<String, String> headers = ApplicationHeaders.intercepted(data, Map.of(), publishing);
         int length = headers.toString().length();
         if (length > LONGEST_HEADERS) {
             throw new IllegalArgumentException(

@@ -4,7 +4,6 @@ import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.messaging.PublishInterceptor;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,9 +26,7 @@ public final class RecordedEvents {
 
     /** Applies the interceptors, and refuses the headers that the outbox would refuse. */
     UUID add(Entry given, Collection<PublishInterceptor> interceptors) {
-        var headers = new HashMap<>(given.headers());
-        interceptors.forEach(interceptor -> interceptor.intercept(given.event(), headers));
-        ApplicationHeaders.check(headers);
+        Map<String, String> headers = ApplicationHeaders.intercepted(given.event(), given.headers(), interceptors);
         return entries.add(new Entry(given.event(), Map.copyOf(headers), given.due()));
     }
 
