@@ -50,6 +50,9 @@ public @interface Event {
      * on both the publisher's record and the consumer's: an event that only the consumer orders becomes a dead letter.
      * By default, events can arrive in any order.
      *
+     * <p>Give the subject the same Java type in all ordered classes of a publisher. The start is refused if two of
+     * them could have one id in types that make it two subjects, such as {@code UUID} and {@code String}.
+     *
      * <p>Events from before the consumer's first start with this option are accepted without an order, and so is a
      * redrive of such a dead letter. The broker must be available at that start. Handlers must use the isolation level
      * read committed. Delayed, recurring and aliased events are never ordered.

@@ -3,6 +3,7 @@ package dev.warren;
 import dev.warren.internal.codec.FrameworkHeaders;
 import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.declarations.Events;
+import dev.warren.internal.declarations.OrderedSubjects;
 import dev.warren.internal.declarations.ReservedQueues;
 import dev.warren.internal.declarations.TypeNames;
 import dev.warren.internal.handlers.HandlerDefinition;
@@ -76,6 +77,8 @@ final class Routing {
                             event.plainSubject() ? event::subjectText : null,
                             destination == null && event.journal()));
         }
+        OrderedSubjects.requireConsistent(
+                published.stream().map(type -> events.definition(type)).toList());
         return publications;
     }
 
