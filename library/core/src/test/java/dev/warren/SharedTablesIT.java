@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
+import dev.warren.Workshop.Note;
 import dev.warren.Workshop.Step;
 import dev.warren.local.TestDatabase;
 import dev.warren.messaging.Retries;
@@ -13,6 +14,7 @@ import dev.warren.messaging.deadletters.DeadLetter;
 import dev.warren.messaging.deadletters.Filter;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -81,15 +83,55 @@ class SharedTablesIT {
         await().untilAsserted(() -> assertThat(workshop.done()).containsOnly("billing a", "shipping a"));
     }
 
+    private WarrenBuilder mailing(String name) {
+        return service(name)
+                .publishes(Note.class)
+                .set("messaging.health.stall-threshold", Duration.ofSeconds(1))
+                .handler(
+                        "mail",
+                        Note.class,
+                        handler -> handler.retries(
+                                        Retries.times(1, Duration.ofHours(1)).except(IllegalArgumentException.class))
+                                .transactional((note, transaction) -> {
+                                    if (isFailing.get()) {
+                                        throw note.name().equals("parked")
+                                                ? new IllegalArgumentException("no address")
+                                                : new IllegalStateException("no mail server");
+                                    }
+                                    Workshop.store(transaction, name + " " + note.name());
+                                }));
+    }
+
     @Test
-    void a_renamed_service_starts_after_the_statement_in_the_error() throws Exception {
-        workshop.start(service("billing")).close();
+    void a_renamed_service_takes_over_its_retries_and_dead_letters_and_reports_its_old_queues() throws Exception {
+        isFailing.set(true);
+        Warren billing = workshop.start(mailing("billing"));
+        workshop.publish(new Note("retried"), new Note("parked"));
+        workshop.awaitDeadLetters(1);
+        await().until(() -> !workshop.texts("select 1 from warren_queues").isEmpty()
+                && workshop.texts("select routing_key from outbox").equals(List.of("billing.handler.mail.events")));
         String statement = "update warren_services set name = 'invoices'";
-        assertThatThrownBy(() -> service("invoices").start()).hasMessageEndingWith(statement);
+        assertThatThrownBy(() -> mailing("invoices").start()).hasMessageEndingWith(statement);
 
         workshop.execute(statement);
+        assertThatThrownBy(() -> mailing("invoices").start()).hasMessageContaining("Stop all instances of billing");
+        billing.close();
+        await().until(() ->
+                workshop.texts("select 1 from warren_instances where service = 'billing' and not is_stopped")
+                        .isEmpty());
+        isFailing.set(false);
+        Warren invoices = workshop.start(mailing("invoices"));
 
-        assertThat(workshop.start(service("invoices")).isReady()).isTrue();
+        workshop.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
+        workshop.publish(new Job("new"));
+        DeadLetter letter = parked(invoices).getFirst();
+        assertThat(letter.handler()).isEqualTo("invoices/mail");
+        invoices.deadLetters().redrive(letter.id(), false, "test");
+
+        await().untilAsserted(() -> {
+            assertThat(workshop.done()).containsOnly("invoices retried", "invoices parked", "invoices new");
+            assertThat(invoices.health().get("unconsumed")).asString().contains("billing.events has 1 messages");
+        });
     }
 
     @Test

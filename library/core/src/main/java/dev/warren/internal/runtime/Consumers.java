@@ -113,6 +113,9 @@ public final class Consumers {
 
     List<String> checkTables() throws SQLException {
         List<String> problems = path.owner().register();
+        if (problems.isEmpty()) {
+            problems = new RenamedService(participant, resources.database()).takeOver();
+        }
         if (problems.isEmpty() && pause.isPresent()) {
             pause.get().start();
         }
