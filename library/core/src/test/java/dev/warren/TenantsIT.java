@@ -18,6 +18,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** Transactions that are not on Warren's tables, and the two supported ways to separate tenants. */
 class TenantsIT {
@@ -67,6 +68,33 @@ class TenantsIT {
         south.execute("update warren_services set id = '%s'"
                 .formatted(north.texts("select id from warren_services").getFirst()));
         assertEveryWriteIsRefused(warren, south.database, nothing, "another database", "routing DataSource");
+    }
+
+    @Test
+    void a_copy_on_another_server_is_refused_until_the_services_own_data_source_leads_there() throws Exception {
+        // A connection with this search path has the same tables, and the start time of another server.
+        String otherServer = "public,other,pg_catalog";
+        north.execute("""
+                create schema other;
+                create function other.pg_postmaster_start_time() returns timestamptz
+                language sql stable as 'select to_timestamp(0)'""");
+        var own = new PGSimpleDataSource();
+        own.setUrl(north.database.getJdbcUrl());
+        own.setUser(north.database.getUsername());
+        own.setPassword(north.database.getPassword());
+        Warren warren = north.start(north.service().database(own));
+        String move = "set local search_path = " + otherServer;
+
+        assertEveryWriteIsRefused(warren, north.database, move, "copy of the database on another server");
+
+        own.setCurrentSchema(otherServer);
+        UUID delayed = Sql.transact(north.database, it -> {
+            Sql.update(it, move);
+            warren.publish(it, new Job("after the move"));
+            return warren.publishAt(Instant.now().plusSeconds(60), it, new Job("later"));
+        });
+        assertThat(north.texts("select id from outbox")).contains(delayed.toString());
+        assertEveryWriteIsRefused(warren, north.database, "set local lock_timeout = 0", "another server");
     }
 
     @Test

@@ -31,23 +31,23 @@ public final class TableOwner {
             "not exists (select from /*warren.*/warren_services) and substr(own, 37) = "
                     + place("/*warren.*/'warren_services'::regclass");
 
-    /** An SQL condition that is true if the connection sees the tables of the {@link #location} that is bound to it. */
-    public static final String IS_AT_LOCATION =
+    /** An SQL condition that is true if the connection sees the {@link TableLocation#tables} that are bound to it. */
+    static final String IS_AT_LOCATION =
             "(select exists (select from /*warren.*/warren_services where %s = own) or (%s) from (select ?::text) as given (own))"
                     .formatted(LOCATION, IS_EMPTIED);
 
-    private static final String SELECT =
-            "select name, is_guest, " + LOCATION + " as location from /*warren.*/warren_services order by name";
+    private static final String SELECT = "select name, is_guest, " + LOCATION + " as location, " + TableLocation.SERVER
+            + " as server from /*warren.*/warren_services order by name";
 
-    private record Registration(String name, boolean isGuest, String location) {
+    private record Registration(String name, boolean isGuest, String location, String server) {
         static Registration of(Row row) throws SQLException {
-            return new Registration(row.text("name"), row.flag("is_guest"), row.text("location"));
+            return new Registration(row.text("name"), row.flag("is_guest"), row.text("location"), row.text("server"));
         }
     }
 
     private final Participant service;
     private final DataSource database;
-    private volatile @Nullable String location;
+    private volatile @Nullable TableLocation location;
 
     public TableOwner(Participant service, DataSource database) {
         this.service = service;
@@ -79,7 +79,7 @@ public final class TableOwner {
         if (own.isGuest()) {
             Guests.add(service);
         }
-        location = own.location();
+        location = new TableLocation(database, own.location(), own.server());
         return List.of();
     }
 
@@ -125,8 +125,8 @@ public final class TableOwner {
                 .toList();
     }
 
-    /** Returns the value for {@link #IS_AT_LOCATION}, or empty until the service is registered. */
-    public Optional<String> location() {
+    /** Returns empty until the service is registered. */
+    public Optional<TableLocation> location() {
         return Optional.ofNullable(location);
     }
 

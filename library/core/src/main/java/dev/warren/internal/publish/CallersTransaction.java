@@ -3,6 +3,7 @@ package dev.warren.internal.publish;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.jdbc.Schema;
+import dev.warren.internal.jdbc.TableLocation;
 import dev.warren.internal.jdbc.TableOwner;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param location returns {@link TableOwner#location}
  */
-public record CallersTransaction(Schema schema, Supplier<Optional<String>> location) {
+public record CallersTransaction(Schema schema, Supplier<Optional<TableLocation>> location) {
     private static final String READ_ONLY =
             "Cannot write to Warren's tables, because the transaction is read-only. Use a read-write transaction on the primary";
 
@@ -27,6 +28,13 @@ public record CallersTransaction(Schema schema, Supplier<Optional<String>> locat
             Cannot write to Warren's tables, because the transaction is on another database or schema than the one that \
             Warren started on, for example behind a routing DataSource, so nothing would be sent. With a schema for \
             each tenant, set messaging.schema. With a database for each tenant, start a Warren instance for each""";
+
+    private static final String ON_COPY = """
+            Cannot write to Warren's tables, because the transaction is on a copy of the database on another server, \
+            so nothing would be sent. Use a connection from the DataSource that Warren started on. With a database \
+            for each tenant, start a Warren instance for each""";
+
+    private static final String INSERT_IF_HERE = OutboxTable.INSERT_IF + TableLocation.IS_HERE;
 
     /** Runs work on Warren's tables, and explains its failure if the transaction is the cause. */
     public <T> T write(Connection transaction, Sql.Work<T> work) throws SQLException {
@@ -50,14 +58,21 @@ public record CallersTransaction(Schema schema, Supplier<Optional<String>> locat
     /** Like {@link #write}, for work that does not end in {@link #insert}. The check takes a round trip. */
     public <T> T checkAndWrite(Connection transaction, Sql.Work<T> work) throws SQLException {
         return write(transaction, it -> {
-            String own = location.get().orElse(null);
-            String check = "select where " + TableOwner.IS_AT_LOCATION;
-            if (own != null
-                    && Sql.select(schema.on(it), check, row -> true, own).isEmpty()) {
-                throw new IllegalStateException(ELSEWHERE);
+            TableLocation own = location.get().orElse(null);
+            if (own != null) {
+                requireOwnTables(it, own);
             }
             return work.in(it);
         });
+    }
+
+    /** Returns the transaction's server. */
+    private String requireOwnTables(Connection transaction, TableLocation own) throws SQLException {
+        String server = own.serverOf(schema.on(transaction)).orElseThrow(() -> new IllegalStateException(ELSEWHERE));
+        if (own.isCopy(server)) {
+            throw new IllegalStateException(ON_COPY);
+        }
+        return server;
     }
 
     /**
@@ -68,15 +83,25 @@ public record CallersTransaction(Schema schema, Supplier<Optional<String>> locat
      * @return the value of the first expression
      */
     boolean insert(Connection transaction, Message message, Instant now, String returning) throws SQLException {
-        String own = location.get().orElse(null);
-        String insert = own == null ? OutboxTable.INSERT_NEW : OutboxTable.INSERT_IF + TableOwner.IS_AT_LOCATION;
-        Object[] values = Stream.concat(Stream.of(Outbox.columns(message, now, now)), Stream.ofNullable(own))
-                .toArray();
-        Sql.Reader<Boolean> first = row -> row.columns().getBoolean(1);
-        List<Boolean> inserted = Sql.select(schema.on(transaction), insert + " returning " + returning, first, values);
+        TableLocation own = location.get().orElse(null);
+        String sql = (own == null ? OutboxTable.INSERT_NEW : INSERT_IF_HERE) + " returning " + returning;
+        Object[] columns = Outbox.columns(message, now, now);
+        List<Boolean> inserted =
+                execute(transaction, sql, columns, own == null ? List.of() : List.of(own.tables(), own.server()));
+        if (inserted.isEmpty() && own != null) {
+            // The server also differs for the first event after a restart or a failover.
+            inserted = execute(transaction, sql, columns, List.of(own.tables(), requireOwnTables(transaction, own)));
+        }
         if (inserted.isEmpty()) {
             throw new IllegalStateException(ELSEWHERE);
         }
         return inserted.getFirst();
+    }
+
+    private List<Boolean> execute(Connection transaction, String insert, Object[] columns, List<String> place)
+            throws SQLException {
+        Object[] values = Stream.concat(Stream.of(columns), place.stream()).toArray();
+        Sql.Reader<Boolean> first = row -> row.columns().getBoolean(1);
+        return Sql.select(schema.on(transaction), insert, first, values);
     }
 }
