@@ -73,6 +73,36 @@ class SagaRepliesIT {
                 .containsOnly(letter.id().toString());
     }
 
+    @Event("workshop.settled.v1")
+    record Settled(String payment, String reference, int cents) {}
+
+    @Event("workshop.revoked.v1")
+    record Revoked(String request, Reference reference) {}
+
+    record Reference(String value) {}
+
+    @Test
+    void an_event_with_the_key_of_an_active_instance_in_another_field_is_a_dead_letter() throws Exception {
+        var saga = saga("order")
+                .step("pay", s -> s.completesOn(Settled.class).noTimeout())
+                .cancelsOn(Revoked.class);
+        Warren warren = workshop.start(service(workshop, saga).publishes(Settled.class, Revoked.class));
+        start(warren, saga, new Order("a", null));
+        start(warren, saga, ORDER);
+
+        workshop.publish(
+                new Settled("payment", "a", 1),
+                new Revoked("request", new Reference("a")),
+                new Settled("early", "its amount is a key by chance", 4711));
+        warren.awaitIdle(Await.LIMIT);
+
+        assertThat(workshop.awaitDeadLetters(2))
+                .anyMatch(it -> it.reason().contains("correlate(Settled.class"))
+                .anyMatch(it -> it.reason().contains("correlate(Revoked.class"));
+        start(warren, saga, new Order("early", null));
+        awaitPosition(warren, "order", "early", "COMPLETED");
+    }
+
     @Test
     void an_event_with_another_key_is_ignored_if_the_command_also_gets_its_answer() throws Exception {
         var saga = paying("order");

@@ -306,8 +306,13 @@ public final class SagaDefinition<T> {
     }
 
     /**
-     * Sets where a reply or cancellation has the saga's key. The default is the event's subject. A reply that names an
-     * unanswered command but has another key becomes a dead letter, after retries of about 13 seconds.
+     * Sets where a reply, an awaited event, an update or a cancellation has the saga's key. The default is the event's
+     * subject. A reply that names an unanswered command but has another key becomes a dead letter, after retries of about
+     * 13 seconds.
+     *
+     * <p>Without this call, the service does not start if the subject of any other event cannot have the key's text, or
+     * if another field is named like the key. To find that out, Warren calls the key's function on made-up data. An event
+     * whose subject is the key of no instance becomes a dead letter if another field identifies an active one.
      */
     public <E> SagaDefinition<T> correlate(Class<E> event, Function<? super E, ?> key) {
         return with(it -> it.correlations.put(event, value -> key.apply(event.cast(value))));

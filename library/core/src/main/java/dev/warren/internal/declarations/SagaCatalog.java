@@ -54,6 +54,7 @@ public final class SagaCatalog {
                                 event -> events.definition(event.getClass())
                                         .subject()
                                         .apply(event),
+                                new SagaKeyFields(saga, events)::possibleKeys,
                                 effects,
                                 events.forSagas())));
     }
@@ -125,11 +126,7 @@ public final class SagaCatalog {
         var handled = new HashSet<Class<?>>(ofHandlers);
         sagas.forEach((name, saga) -> handled.addAll(models.containsKey(name) ? List.of() : saga.consumed()));
         ChildSagas.requireCompensations(models.values(), handled);
-        models.values()
-                .forEach(saga -> saga.consumed().stream()
-                        .filter(it -> !saga.starts().containsKey(it)
-                                && !saga.correlations().containsKey(it))
-                        .forEach(it -> events.definition(it).requireClearSubject("finds its saga by")));
+        models.values().forEach(saga -> new SagaKeyFields(saga, events).requireKeysAsSubjects());
         sagas.forEach((name, saga) -> {
             if (removed.contains(name)) {
                 throw new IllegalArgumentException(

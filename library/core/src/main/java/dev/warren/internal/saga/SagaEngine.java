@@ -63,7 +63,8 @@ public record SagaEngine(Programs programs, Clock clock, SagaServices services)
                 ? startInput(saga, (SagaInput) input, origin, routed)
                 : input;
         UUID cause = CommandIds.parse(routed.causationId());
-        return new Command.SagaCommand(key(saga, input), new StepsInput.Delivered(delivered, cause, origin));
+        return new Command.SagaCommand(
+                key(saga, input), new StepsInput.Delivered(routed.event(), delivered, cause, origin));
     }
 
     /**

@@ -35,7 +35,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
      * One index lookup per key. A join could be planned as a scan while the table is small, and stay so as it grows.
      * The keys are sorted, so all instances lock rows in the same order.
      */
-    private static final String BY_KEYS = """
+    static final String BY_KEYS = """
             select found.* from unnest(?::text[], ?::text[]) as wanted (saga, key), lateral (
                 select %s from /*warren.*/warren_sagas where saga = wanted.saga and key = wanted.key %s) as found""";
 
@@ -130,6 +130,7 @@ public final class SagaTable implements States<SagaKey, StoredSaga, Command>, Ro
                         Optional.ofNullable(it.details().stamp().definition()).ifPresent(definitions::add));
         knownDefinitions.lookUp(transaction, definitions);
         new UnansweredCommands(programs).check(transaction, commands, loaded);
+        new MissedInstances(programs).check(transaction, commands, loaded);
         return loaded;
     }
 

@@ -28,10 +28,10 @@ sealed interface StepsInput {
     record Postponed(SagaCall call, SagaInput failure) implements StepsInput {}
 
     /**
-     * @param input what a delivered event has been converted to
+     * @param input what the event has been converted to
      * @param cause the id of the saga command whose handler published the event, or null
      */
-    record Delivered(Object input, @Nullable UUID cause, SagaOrigin origin) implements StepsInput {}
+    record Delivered(Object event, Object input, @Nullable UUID cause, SagaOrigin origin) implements StepsInput {}
 
     /** A call was still running when its process stopped. */
     record Interrupted(SagaCall call) implements StepsInput {}

@@ -71,7 +71,7 @@ final class SagaRun<T> {
             }
         };
         var types = new SagaEventTypes(Map.of(), Map.of(), Map.of(), it -> it);
-        return new StepsProgram<>(saga.model(), codec, event -> null, Map.of(), types);
+        return new StepsProgram<>(saga.model(), codec, event -> null, event -> Map.of(), Map.of(), types);
     }
 
     String answer(String step, Object reply) {

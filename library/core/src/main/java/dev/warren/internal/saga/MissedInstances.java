@@ -1,0 +1,89 @@
+package dev.warren.internal.saga;
+
+import dev.warren.internal.jdbc.StorableText;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaStatus;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Finds the events whose subject is the key of no instance, while an active instance has its key elsewhere in them. They
+ * would be kept for an instance that never starts. An event that finds its instance costs no statement.
+ */
+record MissedInstances(Programs programs) {
+
+    /** The condition is outside the lookup, where it could make the planner scan the index of all waiting instances. */
+    private static final String ACTIVE =
+            SagaTable.BY_KEYS.formatted("saga, key, step", "limit 1") + " where found.step is not null";
+
+    /** Free text can be long, and no key is. */
+    private static final int LONGEST_KEY = 255;
+
+    private record Source(Class<?> event, String field) {}
+
+    /** @throws NonRetryableException if an event would miss its instance */
+    void check(Connection transaction, Collection<Command> inputs, Map<SagaKey, StoredSaga> loaded)
+            throws SQLException {
+        var sources = new HashMap<SagaKey, Source>();
+        var starting = new HashSet<SagaKey>();
+        for (Command command : inputs) {
+            StoredSaga stored = loaded.get(command.key());
+            if ((stored == null || stored.status() == SagaStatus.NOT_STARTED)
+                    && command instanceof Command.SagaCommand it
+                    && it.input() instanceof StepsInput.Delivered message) {
+                if (message.input() instanceof StepsInput.Start) {
+                    starting.add(command.key());
+                } else {
+                    addOtherKeys(transaction, command.key(), message, sources);
+                }
+            }
+        }
+        if (sources.isEmpty()) {
+            return;
+        }
+        var keys = new ArrayList<>(sources.keySet());
+        var active = new HashSet<SagaKey>(Sql.select(
+                transaction,
+                ACTIVE,
+                SagaRows::key,
+                Sql.array("text", keys, SagaKey::saga),
+                Sql.array("text", keys, SagaKey::key)));
+        // The failure splits the batch, and each event is then checked after the starts that precede it.
+        active.addAll(starting);
+        sources.forEach((key, source) -> {
+            if (active.contains(key)) {
+                throw new NonRetryableException(
+                        ("The subject of this %s is the key of no instance of saga %s, but its field \"%s\" identifies an"
+                                        + " active one. Add correlate(%1$s.class, …) with a function that returns the"
+                                        + " saga's key, and redrive the event")
+                                .formatted(source.event().getSimpleName(), key.saga(), source.field()));
+            }
+        });
+    }
+
+    private void addOtherKeys(
+            Connection transaction, SagaKey subject, StepsInput.Delivered message, Map<SagaKey, Source> sources)
+            throws SQLException {
+        StepsProgram<?> program = Objects.requireNonNull(programs.steps(subject.saga()));
+        boolean namesCommand = message.cause() != null || message.origin().answers() != null;
+        // UnansweredCommands knows for which instance such a reply is meant.
+        if (namesCommand && program.answersCommand(message.event())) {
+            return;
+        }
+        for (var possible : program.possibleKeys.apply(message.event()).entrySet()) {
+            String text = possible.getKey();
+            if (!text.equals(subject.key()) && text.length() <= LONGEST_KEY && text.indexOf('\0') < 0) {
+                sources.put(
+                        new SagaKey(subject.saga(), StorableText.of(transaction, text)),
+                        new Source(message.event().getClass(), possible.getValue()));
+            }
+        }
+    }
+}
