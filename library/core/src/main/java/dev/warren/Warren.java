@@ -169,7 +169,9 @@ public final class Warren implements AutoCloseable {
      * transaction commits. Blocks on the database, but not on the broker.
      *
      * @param saga a definition that was passed to {@link WarrenBuilder#saga(SagaDefinition)}
-     * @return false if an instance with the same key has already started; nothing is changed then
+     * @return false if the call repeats the start of an instance; nothing is changed then
+     * @throws dev.warren.messaging.NonRetryableException if an instance with the same key has started with other data or
+     *     headers, such as another tenant. The headers with the id of a request or trace may differ
      * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public <T> boolean startSaga(Connection transaction, SagaDefinition<T> saga, T data) throws SQLException {

@@ -24,6 +24,7 @@ import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
 import dev.warren.local.Await;
 import dev.warren.messaging.ConsumeInterceptor;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.Retries;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaStatus;
@@ -215,6 +216,50 @@ class SagaMessagesIT {
 
         withTenant("west", () -> workshop.publish(new Charged("4711", "first")));
         withTenant("south", () -> workshop.publish(new Charged("4711", "second")));
-        assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("other data or headers"));
+        assertThat(workshop.awaitDeadLetters(2))
+                .anyMatch(it -> it.reason().contains("another value of the header tenant"))
+                .anyMatch(it -> it.reason().contains("other data"));
+    }
+
+    @Test
+    void a_second_call_throws_unless_it_repeats_the_start_or_the_instance_has_no_digest() throws Exception {
+        var saga = saga("order").sleep("wait", ofMinutes(5));
+        var tenant = new AtomicReference<>("south");
+        Warren warren = workshop.start(service(workshop, saga).publishInterceptor((event, headers) -> {
+            headers.put("tenant", tenant.get());
+            headers.put("request-id", UUID.randomUUID().toString());
+        }));
+        start(warren, saga, ORDER);
+
+        boolean startsAgain = warren.transact(it -> warren.startSaga(it, saga, ORDER));
+        assertThat(startsAgain).isFalse();
+        assertThatThrownBy(() -> start(warren, saga, new Order("4711", "other")))
+                .isInstanceOf(NonRetryableException.class)
+                .hasMessageContaining("other data");
+        tenant.set("west");
+        assertThatThrownBy(() -> start(warren, saga, ORDER)).hasMessageContaining("the header tenant.");
+
+        workshop.execute("update warren_sagas set progress = (progress::jsonb - 'startDigest')::json");
+        boolean isStarted = warren.transact(it -> warren.startSaga(it, saga, new Order("4711", "other")));
+        assertThat(isStarted).isFalse();
+    }
+
+    @Test
+    void a_start_with_two_equal_items_is_a_dead_letter_at_its_first_attempt() throws Exception {
+        var saga = saga("order")
+                .startsOn(Job.class, job -> new Order(job.name(), null))
+                .forEach(
+                        "line",
+                        it -> List.of("pen", "pen"),
+                        it -> it,
+                        s -> s.publish(Note.class, it -> new Note(it.data().id()))
+                                .noCompensation());
+        workshop.start(service(workshop, saga));
+
+        workshop.publish(new Job("4711"));
+
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(letter.reason()).contains("two items with the key pen");
+        assertThat(letter.attempts()).isEqualTo(1);
     }
 }

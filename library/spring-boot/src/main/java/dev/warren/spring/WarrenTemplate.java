@@ -121,7 +121,9 @@ public class WarrenTemplate implements SmartLifecycle {
      * Starts an instance of a saga as part of the current transaction, so that it starts if and only if that transaction
      * commits. Blocks on the database, but not on the broker.
      *
-     * @return false if an instance with the same key has already started; nothing is changed then
+     * @return false if the call repeats the start of an instance; nothing is changed then
+     * @throws dev.warren.messaging.NonRetryableException if an instance with the same key has started with other data or
+     *     headers, such as another tenant. The headers with the id of a request or trace may differ
      * @throws IllegalStateException if there is no active transaction, as for {@link #publish(Object)}
      * @throws IllegalArgumentException if the application does not have this saga
      */

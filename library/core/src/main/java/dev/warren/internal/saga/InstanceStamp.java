@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param starterKey the hash of the key of the instance that sent this command, or null
  * @param starterReplies the {@link SagaReplies} of that instance, or null
  * @param replyRule null for a hand-written decider, and if a release up to format 13 has written the instance last
- * @param start its {@link StartDigest}; null if no event starts the saga, or if such a release has written the instance
+ * @param start its {@link StartDigest}; null if the start has none, or if an earlier release has not stored it
  * @param isDetached whether the saga's own functions have changed its key or removed an item from its data
  * @param definition the fingerprint of the definition that last wrote it, or null for a release that had no ids
  * @param headers those that the publish interceptors gave at its start

@@ -6,11 +6,13 @@ import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.States;
 import dev.warren.messaging.database.Sql;
+import dev.warren.saga.SagaStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +32,28 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
         void expectDeadline();
     }
 
-    /** Returns false if the instance has already started. It is not locked then, so the engine does not wait. */
+    /**
+     * Returns false if the instance has already started. It is not locked then, so the engine does not wait.
+     *
+     * @throws NonRetryableException if it has started with other data or headers
+     */
     public boolean start(Connection transaction, Command start) throws SQLException {
         requireTransaction(transaction, start);
         SagaKey key = start.key();
         if (store(transaction, null, start).orElse(false)) {
             return true;
         }
-        if (!hasStarted(transaction, start)) {
+        StoredSaga stored = SagaRows.fetch(transaction, SagaRows.PLAIN, key, row -> SagaRows.read(engine.programs(), row))
+                .orElse(null);
+        if (stored == null || stored.status() == SagaStatus.NOT_STARTED) {
             return apply(transaction, start);
+        }
+        if (start instanceof Command.SagaCommand command && command.input() instanceof StepsInput.Start input) {
+            StepsProgram<?> program = Objects.requireNonNull(engine.programs().steps(key.saga()));
+            Optional<String> refusal = RepeatedStarts.refusal(program, input, stored.details(), stored.state());
+            if (refusal.isPresent()) {
+                throw new NonRetryableException(refusal.get());
+            }
         }
         table.meters.ignored(key.saga()).increment();
         return false;

@@ -13,6 +13,7 @@ import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import dev.warren.saga.SagaStatus;
 import dev.warren.saga.Step;
+import dev.warren.saga.StepFlow;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -107,7 +108,13 @@ final class StepsDecision<T> implements Execution<T> {
 
     /** Decides about the input, and then about the early replies to the commands that it has sent. */
     Decision<SagaState<T>, SagaCall> run(Object next, Instant now) {
-        var decision = decide(next, now);
+        Decision<SagaState<T>, SagaCall> decision;
+        try {
+            decision = decide(next, now);
+        } catch (StepFlow.InvalidListException e) {
+            // The functions are pure, so a retry would produce the same list.
+            return Decision.reject(String.valueOf(e.getMessage()));
+        }
         if (early.isEmpty() || !(decision instanceof Decision.Decided<SagaState<T>, SagaCall> first)) {
             return decision;
         }
@@ -239,23 +246,14 @@ final class StepsDecision<T> implements Execution<T> {
 
     private Decision<SagaState<T>, SagaCall> start(StepsInput.Start start, Instant now) {
         origin = start.origin();
-        Class<?> event = start.event();
-        StartDigest digest = start.start() instanceof SagaInput.Start it
-                        && !program.model().starts().isEmpty()
-                ? StartDigest.of(
-                        event == null ? "" : SagaEventTypes.withoutVersion(program.eventName(event)),
-                        program.data().toJson(it.data()),
-                        start.headers())
-                : null;
-        if (!hasStarted()) {
+        if (hasStarted()) {
+            Optional<String> refusal = RepeatedStarts.refusal(program, start, row, state);
+            if (refusal.isPresent()) {
+                return Decision.reject(refusal.get());
+            }
+        } else {
             headers = start.headers();
-            startDigest = digest == null ? null : digest.text();
-        } else if (event != null && digest != null && digest.contradicts(startDigest)) {
-            return Decision.reject(
-                    ("Saga %s already has an instance with the key of this %s, which has started with other data or"
-                                    + " headers. Make the key unique, for example with the tenant or the number of the run, and"
-                                    + " redrive the event. If it only repeats the start, discard it")
-                            .formatted(program.name(), event.getSimpleName()));
+            startDigest = StartDigest.textOf(program, start);
         }
         return decide(start.start(), now);
     }

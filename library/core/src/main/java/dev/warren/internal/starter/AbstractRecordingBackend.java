@@ -70,7 +70,7 @@ public abstract class AbstractRecordingBackend implements TemplateBackend {
     public <T> boolean startSaga(SagaDefinition<T> saga, T data) {
         requireReady("start saga " + saga.name());
         requireDeclared(saga);
-        return sagas.start(saga, data);
+        return sagas.start(saga, data, beans(PublishInterceptor.class));
     }
 
     @Override

@@ -1,12 +1,20 @@
 package dev.warren.internal.starter;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.saga.RepeatedStarts;
+import dev.warren.internal.saga.SagaInterceptors;
+import dev.warren.messaging.NonRetryableException;
+import dev.warren.messaging.PublishInterceptor;
 import dev.warren.saga.SagaDefinition;
 import dev.warren.saga.SagaModel;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /** The sagas that the application started or cancelled while Warren was disabled. Thread-safe. */
 public final class RecordedSagas {
@@ -15,7 +23,9 @@ public final class RecordedSagas {
 
     private record Entry<V>(String saga, String key, V value) {}
 
-    private final TransactionalTable<Entry<Object>, ?> starts;
+    private record Start(Object data, Map<String, String> headers) {}
+
+    private final TransactionalTable<Entry<Start>, ?> starts;
     private final TransactionalTable<Entry<String>, ?> cancellations;
 
     RecordedSagas(TransactionalTable.Framework<?> transactions) {
@@ -23,8 +33,30 @@ public final class RecordedSagas {
         cancellations = new TransactionalTable<>(transactions);
     }
 
-    synchronized <T> boolean start(SagaDefinition<T> saga, T data) {
-        return addIfAbsent(starts, new Entry<>(saga.name(), saga.start(data).key(), data));
+    /** Applies the interceptors, and refuses a second start that a running service would refuse. */
+    synchronized <T> boolean start(SagaDefinition<T> saga, T data, Collection<PublishInterceptor> interceptors) {
+        String key = saga.start(data).key();
+        Map<String, String> headers =
+                new SagaInterceptors(List.copyOf(interceptors), List.of()).headers(saga.name(), data, null);
+        Start first = byKey(starts, saga.name()).get(key);
+        if (first == null) {
+            return addIfAbsent(starts, new Entry<>(saga.name(), key, new Start(data, headers)));
+        }
+        Optional<String> refusal =
+                RepeatedStarts.refusal(saga.name(), isSame(first.data(), data), first.headers(), headers);
+        if (refusal.isPresent()) {
+            throw new NonRetryableException(refusal.get());
+        }
+        return false;
+    }
+
+    /** The data may have no {@code equals}. */
+    private static boolean isSame(Object first, Object second) {
+        return first.equals(second) || json(first).equals(json(second));
+    }
+
+    private static JsonNode json(Object data) {
+        return Jackson2Codec.defaultMapper().valueToTree(data);
     }
 
     synchronized boolean cancel(SagaDefinition<?> saga, Object key, String reason, boolean preventsStart) {
@@ -45,6 +77,7 @@ public final class RecordedSagas {
 
     public <T> List<T> started(SagaDefinition<T> saga) {
         return byKey(starts, saga.name()).values().stream()
+                .map(Start::data)
                 .map(saga.model().type()::cast)
                 .toList();
     }

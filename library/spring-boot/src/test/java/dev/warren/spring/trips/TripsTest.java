@@ -45,6 +45,8 @@ class TripsTest {
             context.getBean(Trips.class).book(trip);
             transactions.executeWithoutResult(status -> {
                 assertThat(template.startSaga(TRIP, trip)).isFalse();
+                assertThatThrownBy(() -> template.startSaga(TRIP, new Trip(trip.id(), 1, "another")))
+                        .hasMessageContaining("other data");
                 assertThat(template.cancelSaga(TRIP, trip.id(), "ill")).isTrue();
                 assertThat(template.cancelSaga(TRIP, trip.id(), "again")).isFalse();
                 assertThatThrownBy(() -> template.cancelSaga(TRIP, trip.id(), " "))
