@@ -73,6 +73,7 @@ public final class ReconnectingConnection implements AutoCloseable {
     private volatile boolean blocked;
     private volatile @Nullable Long unblockedAt;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
+    private final CompletableFuture<String> firstAttempt = new CompletableFuture<>();
 
     public ReconnectingConnection(String name, Opener opener) {
         this.name = name;
@@ -90,6 +91,11 @@ public final class ReconnectingConnection implements AutoCloseable {
             wait();
         }
         return closed.isDone() ? null : connection;
+    }
+
+    /** Blocks until the first attempt has succeeded or failed, the link is closed, or the timeout expires. */
+    public void awaitFirstAttempt(Duration timeout) throws InterruptedException {
+        Waits.happens(CompletableFuture.anyOf(firstAttempt, closed), timeout);
     }
 
     /** The connection, if one is open now. */
@@ -211,6 +217,7 @@ public final class ReconnectingConnection implements AutoCloseable {
             } catch (IOException | TimeoutException | RuntimeException | Error e) {
                 String reason = reason(e);
                 setProblem(reason);
+                firstAttempt.complete("failed");
                 problems.occurred(
                         reason,
                         "Broker connection %s cannot be opened and will be retried: %s".formatted(name, reason));
@@ -250,6 +257,7 @@ public final class ReconnectingConnection implements AutoCloseable {
             connection = opened;
             notifyAll();
         }
+        firstAttempt.complete("open");
         var ended = CompletableFuture.anyOf(closed, gone);
         boolean isSteady = !Waits.happens(ended, STEADY);
         if (isSteady) {

@@ -44,6 +44,8 @@ public final class Engine {
 
     private static final Logger log = LoggerFactory.getLogger(Engine.class);
 
+    private static final Duration FIRST_CONNECTION = Duration.ofSeconds(5);
+
     private final EngineSettings settings;
     private final Dependencies dependencies;
     private final ProgressMonitor progress;
@@ -88,8 +90,11 @@ public final class Engine {
         parts.handlers.ifPresent(Handlers::startThreads);
         parts.handlers.ifPresent(it -> lifecycle.add(Phase.HANDLERS, it::close));
         lifecycle.add(Phase.CONNECTIONS, parts.path.owner()::close);
-        lifecycle.start(Phase.CONNECTIONS, links.consuming()::start, links.consuming()::close);
-        lifecycle.start(Phase.CONNECTIONS, links.publishing()::start, links.publishing()::close);
+        lifecycle.add(Phase.CONNECTIONS, links.consuming()::close);
+        lifecycle.add(Phase.CONNECTIONS, links.publishing()::close);
+        if (!connectsAfterCheck(parts)) {
+            connect(links);
+        }
         lifecycle.start(Phase.MAINTENANCE, () -> parts.cleaner.start(parts::mayClean), parts.cleaner::close);
         lifecycle.start(Phase.MONITORING, parts.registry::start, parts.registry::close);
         parts.journalAge.ifPresent(it -> lifecycle.start(Phase.MONITORING, it::start, it::close));
@@ -98,6 +103,19 @@ public final class Engine {
             parts.announceTables();
             Waits.until(released);
         });
+    }
+
+    /**
+     * A connection declares and binds the handlers' queues. If the release were then refused, a renamed handler's queue
+     * would collect the events that the running release handles, and the next start would handle them again.
+     */
+    private static boolean connectsAfterCheck(RunningService parts) {
+        return parts.participant.queues().size() > 1;
+    }
+
+    private static void connect(BrokerConnections links) {
+        links.consuming().start();
+        links.publishing().start();
     }
 
     /**
@@ -122,6 +140,9 @@ public final class Engine {
 
     /** Step 3. The clock comes first, because nothing may be given up, claimed or cleaned before the time is known. */
     private void startMaintenance(RunningService parts) throws InterruptedException {
+        if (connectsAfterCheck(parts)) {
+            connect(parts.path.links());
+        }
         DatabaseClock clock = dependencies.clock();
         BooleanSupplier isIdle = parts.path::isAtRest;
         ReconnectingConnection link = parts.path.links().consuming();
@@ -186,6 +207,10 @@ public final class Engine {
             throws SQLException, InterruptedException {
         RunningService parts = service();
         parts.awaitTables(timeout);
+        if (connectsAfterCheck(parts)) {
+            // Like a service that connects during its migrations, it normally has its queues when the start returns.
+            parts.path.links().consuming().awaitFirstAttempt(FIRST_CONNECTION);
+        }
         lifecycle.start(Phase.APPLICATION, application.check()::afterMigrations, application.check()::close);
         startAnswering(application.requestFormats(), application.answers());
         parts.declareToOtherInstances(application, timeout, this::release);
