@@ -33,9 +33,14 @@ record HandlerChanges(Description service, Participant participant) {
         var problems = new LinkedHashSet<>(sinceLastRelease(instances, transaction));
         if (problems.isEmpty()) {
             Set<Declared> own = instances.read(transaction).own();
-            for (Set<Declared> other : instances.readRunning(transaction)) {
+            List<Set<Declared>> running = instances.readRunning(transaction);
+            Set<Declared> known = running.isEmpty() ? Set.of() : instances.readKnownHandlers(transaction);
+            for (Set<Declared> other : running) {
                 for (String type : participant.consumes()) {
-                    rename(type, own, other).or(() -> sharedInbox(type, other)).ifPresent(problems::add);
+                    rename(type, own, other)
+                            .or(() -> newName(type, own, other, known))
+                            .or(() -> sharedInbox(type, other))
+                            .ifPresent(problems::add);
                 }
             }
         }
@@ -79,14 +84,14 @@ record HandlerChanges(Description service, Participant participant) {
                 .formatted(names, type, remedy));
     }
 
-    /** Two named handlers can be those of two workers, unless one listener method has both names. */
+    /** Refuses even a recorded name, if one of the handlers has no name or one listener method has both names. */
     private Optional<String> rename(String type, Set<Declared> own, Set<Declared> other) {
         var added = without(handlers(own, type), handlers(other, type));
         var lacked = without(handlers(other, type), handlers(own, type));
         if (!added.isEmpty() && !lacked.isEmpty() && (added.contains("") || lacked.contains(""))) {
             return Optional.of(("This instance handles %s with %s, and a running one with %s instead. If that is one"
                             + " handler, it would handle each event twice: keep its name, or %s. If the instances"
-                            + " differ on purpose, give each handler a name")
+                            + " differ on purpose, give each handler a name, and set messaging.handlers.worker")
                     .formatted(type, describe(added.getFirst()), describe(lacked.getFirst()), STOP_FIRST));
         }
         return of(other, Kind.LISTENER, type)
@@ -97,6 +102,42 @@ record HandlerChanges(Description service, Participant participant) {
                 .map(it -> ("The listener %s is %s in a running instance. Under another name, it would handle each %s"
                                 + " twice. Keep its name, or %s")
                         .formatted(it.name(), describe(it.queue()), type, STOP_FIRST));
+    }
+
+    /** A renamed handler looks like that of a new kind of worker, so only the names of the workers tell them apart. */
+    private Optional<String> newName(String type, Set<Declared> own, Set<Declared> other, Set<Declared> known) {
+        var lacked = without(handlers(other, type), handlers(own, type));
+        if (lacked.isEmpty() || !worker(own).equals(worker(other))) {
+            return Optional.empty();
+        }
+        return handlers(own, type).stream()
+                .filter(it -> isNew(it, type, other, known))
+                .findFirst()
+                .map(it -> ("This instance handles %s with %s, which is new, and a running one with %s instead. If that"
+                                + " is a rename, each event would be handled twice: keep the name, or %s. If this"
+                                + " instance is a separate worker, give it its own name with"
+                                + " set(\"messaging.handlers.worker\", \"%s\") on the builder, or with that property"
+                                + " in Spring Boot or Micronaut")
+                        .formatted(type, describe(it), describe(lacked.getFirst()), STOP_FIRST, it));
+    }
+
+    /** A handler that the running instance has only for other types is new for this one, as when two are merged. */
+    private static boolean isNew(String handler, String type, Set<Declared> other, Set<Declared> known) {
+        return ofHandler(known, handler).noneMatch(it -> it.type().equals(type))
+                && (ofHandler(known, handler).findAny().isEmpty()
+                        || ofHandler(other, handler).findAny().isPresent());
+    }
+
+    private static Stream<Declared> ofHandler(Set<Declared> declared, String handler) {
+        return declared.stream()
+                .filter(it -> it.kind() == Kind.HANDLER && it.name().equals(handler));
+    }
+
+    private static Optional<String> worker(Set<Declared> declared) {
+        return declared.stream()
+                .filter(it -> it.kind() == Kind.WORKER)
+                .map(Declared::name)
+                .findAny();
     }
 
     /** A message that reaches both queues may be meant once for the service, or once for each instance. */

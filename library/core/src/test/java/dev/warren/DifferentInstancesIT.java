@@ -49,6 +49,7 @@ class DifferentInstancesIT {
     private WarrenBuilder worker(String name) {
         return workshop.service()
                 .set("messaging.recovery.interval", Duration.ofMillis(400))
+                .set("messaging.handlers.worker", name)
                 .handler(
                         name,
                         Job.class,

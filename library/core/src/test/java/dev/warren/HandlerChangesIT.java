@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Workshop.Job;
+import dev.warren.Workshop.Note;
 import dev.warren.internal.consume.Limits;
 import dev.warren.internal.handlers.Completion;
 import dev.warren.internal.handlers.ListenerAttributes;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Instances that would repeat or miss events beside the other instances of their service. */
 @Tag("slow")
 class HandlerChangesIT {
+
+    private static final String WORKER = "messaging.handlers.worker";
 
     @AutoClose
     private final Workshop workshop = new Workshop();
@@ -68,7 +71,32 @@ class HandlerChangesIT {
         workshop.start(listeners("mail.send=mail"));
 
         assertRefused(listeners("mail.send=letters"), "mail.send is the handler \"mail\"");
-        workshop.start(listeners("ledger.book=ledger"));
+        workshop.start(listeners("ledger.book=ledger").set(WORKER, "ledger"));
+    }
+
+    @Test
+    void a_renamed_handler_gets_no_queue_until_the_instances_with_its_old_name_have_stopped() throws Exception {
+        Warren old = workshop.start(withMail(named("book")));
+
+        assertRefused(withMail(named("post")), "\"post\", which is new", "the handler \"book\"", WORKER);
+        assertRefused(withMail(named("mail")), "\"mail\", which is new", "the handler \"book\"");
+        try (var broker = new BrokerSetup(workshop.vhost)) {
+            assertThat(broker.names("queues"))
+                    .contains("workshop.handler.book.events")
+                    .doesNotContain("workshop.handler.post.events");
+        }
+        old.close();
+        workshop.start(withMail(named("post")));
+    }
+
+    @Test
+    void a_separate_worker_starts_by_its_name_or_a_recorded_handler_but_cannot_rename_that_handler() throws Exception {
+        workshop.start(named("index"));
+        Warren export = workshop.start(named("export").set(WORKER, "heavy"));
+
+        assertRefused(named("upload").set(WORKER, "heavy"), "\"upload\", which is new", "the handler \"export\"");
+        export.close();
+        workshop.start(named("export"));
     }
 
     @Test
@@ -93,6 +121,14 @@ class HandlerChangesIT {
         service.unwrap(FrameworkHooks.class).listeners(List.of(listener("prices.quote", "", String.class)), List.of());
 
         assertRefused(service.consumes(Job.class, it -> it.queue("a")), "prices.quote", "not be sent as a reply");
+    }
+
+    private WarrenBuilder named(String handler) {
+        return workshop.service().handler(handler, Job.class, it -> it.transactional((job, transaction) -> {}));
+    }
+
+    private static WarrenBuilder withMail(WarrenBuilder service) {
+        return service.handler("mail", Note.class, it -> it.transactional((note, transaction) -> {}));
     }
 
     private WarrenBuilder from(String queue) {

@@ -31,6 +31,7 @@ class RecoveryPeriodIT {
     private WarrenBuilder worker(String name) {
         return warehouse
                 .service()
+                .set("messaging.handlers.worker", name)
                 .handler(
                         name,
                         Arrived.class,

@@ -9,6 +9,7 @@ import dev.warren.internal.consume.Route;
 import dev.warren.internal.consume.ServicePauses;
 import dev.warren.internal.decider.DeciderLoop;
 import dev.warren.internal.decider.Resources;
+import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.health.Unfinished;
@@ -63,6 +64,7 @@ public final class Handlers {
     private final Application application;
     private final HandlerEnvironment environment;
     private final Duration shutdownTimeout;
+    private final @Nullable String workerName;
     private long shutdownDeadline;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final WorkerPools workers;
@@ -100,6 +102,7 @@ public final class Handlers {
                 commits,
                 deliveries.outages());
         shutdownTimeout = settings.shutdownTimeout();
+        workerName = settings.worker();
         hasOrderedTypes = !orderedHandlers().isEmpty();
         queues = new HandlerQueues(application, resources, deliveries);
         journal = new HandlerCatchUp(deliveries.journal(), orderedHandlers(), environment.machine(), queues.names());
@@ -144,6 +147,9 @@ public final class Handlers {
     public void shareWith(InstanceDeclarations instances, WaitingRetries retries) {
         queues.describeRetries = retries::describeFor;
         peers = instances::read;
+        if (workerName != null && !workerName.isEmpty()) {
+            instances.declare(List.of(new Declared(Declared.Kind.WORKER, workerName)));
+        }
     }
 
     private List<OrderedHandler> orderedHandlers() {

@@ -23,6 +23,8 @@ public record Declared(Kind kind, String name, String type, String queue) {
         ALIAS,
         /** A row of {@code ordered_types}. */
         ORDERED,
+        /** The instance's {@code messaging.handlers.worker}, if it is set. */
+        WORKER,
 
         SAGA,
         RECURRING,

@@ -103,6 +103,11 @@ public final class InstanceDeclarations {
         return rows.readRunning(transaction, now(transaction));
     }
 
+    /** Returns the handlers that any instance has recorded, including removed ones. Ignore their queues. */
+    public Set<Declared> readKnownHandlers(Connection transaction) throws SQLException {
+        return rows.readKnownHandlers(transaction);
+    }
+
     /** Never blocks. */
     public void refreshSoon() {
         requests.release();

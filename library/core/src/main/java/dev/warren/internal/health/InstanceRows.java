@@ -94,6 +94,20 @@ record InstanceRows(Participant service, UUID instance) {
                 .toList();
     }
 
+    /** A subscription outlasts the rows of its instances, but a handler that gets only plain messages has none. */
+    Set<Declared> readKnownHandlers(Connection transaction) throws SQLException {
+        var handlers = new HashSet<Declared>(Sql.select(
+                transaction,
+                SUBSCRIPTIONS,
+                row -> new Declared(Kind.HANDLER, row.text("handler"), row.text("type"), ""),
+                service.name()));
+        List<Instance> recorded = Sql.select(transaction, SELECT, row -> recorded(row, Instant.EPOCH), service.name());
+        for (Instance one : recorded) {
+            one.declared().stream().filter(it -> it.kind() == Kind.HANDLER).forEach(handlers::add);
+        }
+        return handlers;
+    }
+
     private Instance recorded(Row row, Instant present) throws SQLException {
         return new Instance(
                 row.id("id").equals(instance),

@@ -48,6 +48,7 @@ final class JobService {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(variable(DATABASE_URL));
         Warren warren = service(new ScriptedHandlers(new Script(number(SEED)), CallLog.in(folder)))
+                .set("messaging.handlers.worker", worker)
                 .handler(
                         worker,
                         Submitted.class,
