@@ -215,12 +215,21 @@ class DifferentInstancesIT {
         await().untilAsserted(() -> assertThat(workshop.done()).contains("index past"));
     }
 
-    @Test
-    void a_message_of_a_shared_source_reaches_the_handler_of_an_instance_that_restarts() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_message_of_a_shared_source_reaches_the_handler_of_an_instance_that_restarts(boolean countsAsRemoved)
+            throws Exception {
         try (var broker = new BrokerSetup(workshop.vhost)) {
             broker.channel().queueDeclare("jobs", true, false, false, null);
             Function<String, WarrenBuilder> consumer = it -> worker(it).consumes(Job.class, from -> from.queue("jobs"));
-            workshop.start(consumer.apply("export")).close();
+            Warren export = workshop.start(consumer.apply("export"));
+            awaitRows("warren_queues where queue = 'workshop.handler.export.events'", 1);
+            export.close();
+            awaitRows("warren_instances where is_stopped", 1);
+            if (countsAsRemoved) {
+                workshop.execute(
+                        "update warren_instances set seen_at = now() - interval '1 day', removed_before = now()");
+            }
             workshop.start(consumer.apply("index"));
 
             for (String name : List.of("a", "b")) {

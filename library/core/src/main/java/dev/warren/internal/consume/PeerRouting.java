@@ -74,7 +74,11 @@ final class PeerRouting {
     }
 
     private Stream<Declared> handlers(Recipient recipient, @Nullable String type, Delivery delivery) {
-        return handlers(Replays.run(delivery.properties()).isPresent() ? Kind.CATCH_UP : Kind.HANDLER, recipient, type);
+        return handlers(handlerKind(delivery), recipient, type);
+    }
+
+    private static Kind handlerKind(Delivery delivery) {
+        return Replays.run(delivery.properties()).isPresent() ? Kind.CATCH_UP : Kind.HANDLER;
     }
 
     /** A message that names no handler can go to any that has no reserved queue. */
@@ -107,18 +111,28 @@ final class PeerRouting {
                 .toList());
     }
 
-    /** Returns the handlers of other instances that would get a message to the service if they ran here. */
+    /**
+     * Returns the handlers of other instances that would get a message to the service if they ran here. A named one is
+     * included for as long as its queue exists, however long its instances have been down.
+     */
     List<Destination> sharing(Delivery delivery, String type) {
         Peers peers = peers();
-        if (peers.lacking().isEmpty()) {
+        if (peers.lacking().isEmpty() && peers.queued().isEmpty()) {
             return List.of();
         }
         String source = PlainMessages.sourceQueue(delivery.properties());
-        return handlers(new Recipient(service, null), type, delivery)
-                .filter(it ->
-                        source == null || peers.lacking().contains(new Declared(Kind.SOURCE, it.name(), type, source)))
+        Kind kind = handlerKind(delivery);
+        Stream<Declared> queued = peers.queued().stream()
+                .filter(it -> it.kind() == kind && it.type().equals(type));
+        return Stream.concat(handlers(kind, new Recipient(service, null), type), queued)
+                .distinct()
+                .filter(it -> source == null || declares(peers, new Declared(Kind.SOURCE, it.name(), type, source)))
                 .map(it -> new Destination(new Recipient(service, it.name().isEmpty() ? null : it.name()), it.queue()))
                 .toList();
+    }
+
+    private static boolean declares(Peers peers, Declared source) {
+        return peers.lacking().contains(source) || peers.queued().contains(source);
     }
 
     private boolean waitsFor(List<Declared> declared) {

@@ -9,7 +9,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +33,15 @@ record InstanceRows(Participant service, UUID instance) {
             select handler, type, watched_queue, seen_at, max(seen_at) over () as latest
             from /*warren.*/warren_subscriptions where service = ?""";
 
-    /** A row outlasts its removal, so that its subscriptions are not taken for those of an earlier release. */
+    private static final String QUEUES = "select queue from /*warren.*/warren_queues where service = ?";
+
+    /** The kinds that decide which messages are copied to a handler's queue. */
+    private static final Set<Kind> ROUTING = Set.of(Kind.HANDLER, Kind.CATCH_UP, Kind.SOURCE);
+
+    /**
+     * A row outlasts its removal, so that its subscriptions are not taken for those of an earlier release. It stays for
+     * as long as one of its handlers is {@linkplain Peers#queued queued}.
+     */
     private static final String WRITE = """
             with own as (
                 insert into /*warren.*/warren_instances as stored values (?, ?, ?, now(), ?, ?)
@@ -44,6 +54,7 @@ record InstanceRows(Participant service, UUID instance) {
                 where other.id <> own.id and other.seen_at < now() - interval '2 minutes'
                   and other.removed_before <= own.removed_before
                   and (other.seen_at < own.removed_before or other.declared <@ own.declared)
+                  and not (other.declared && ?::text[])
                 for update of other skip locked)""";
 
     private record Instance(
@@ -62,7 +73,8 @@ record InstanceRows(Participant service, UUID instance) {
 
     void write(Connection transaction, Peers peers, boolean isStopped) throws SQLException {
         var declared = Sql.array("text", peers.own(), Declared::text);
-        Sql.update(transaction, WRITE, service.name(), instance, declared, isStopped, peers.removedBefore());
+        var queued = Sql.array("text", peers.queued(), Declared::text);
+        Sql.update(transaction, WRITE, service.name(), instance, declared, isStopped, peers.removedBefore(), queued);
     }
 
     /** @param present by which an instance is judged to be running */
@@ -84,7 +96,40 @@ record InstanceRows(Participant service, UUID instance) {
             }
         }
         lacking.removeAll(own);
-        return new Peers(own, Set.copyOf(running), Set.copyOf(lacking), removed);
+        return new Peers(own, Set.copyOf(running), Set.copyOf(lacking), removed, queued(transaction, recorded, own));
+    }
+
+    /** A long absence does not prove that a handler was removed, but the deletion of its queue does. */
+    private Set<Declared> queued(Connection transaction, List<Instance> recorded, Set<Declared> own)
+            throws SQLException {
+        var latest = new HashMap<String, Instance>();
+        recorded.stream()
+                .filter(it -> !it.isOwn())
+                .sorted(Comparator.comparing(Instance::seenAt))
+                .forEach(it -> namedHandlers(it.declared()).forEach(name -> latest.put(name, it)));
+        namedHandlers(own).forEach(latest::remove);
+        if (latest.isEmpty()) {
+            return Set.of();
+        }
+        List<String> queues = Sql.select(transaction, QUEUES, row -> row.text("queue"), service.name());
+        var queued = new HashSet<Declared>();
+        latest.forEach((name, last) -> {
+            String queue = service.handlerQueue(name);
+            List<Declared> routing = last.declared().stream()
+                    .filter(it -> ROUTING.contains(it.kind()) && it.name().equals(name))
+                    .toList();
+            // A handler that has moved to its own existing queues may have left this one behind.
+            if (queues.contains(queue) && routing.stream().anyMatch(it -> it.queue().equals(queue))) {
+                queued.addAll(routing);
+            }
+        });
+        return Set.copyOf(queued);
+    }
+
+    private static Stream<String> namedHandlers(Collection<Declared> declared) {
+        return declared.stream()
+                .filter(it -> it.kind() == Kind.HANDLER && !it.name().isEmpty())
+                .map(Declared::name);
     }
 
     List<Set<Declared>> readRunning(Connection transaction, Instant present) throws SQLException {
