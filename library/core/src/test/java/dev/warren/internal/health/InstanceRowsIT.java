@@ -10,6 +10,7 @@ import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ class InstanceRowsIT {
         var rows = new InstanceRows(service, UUID.randomUUID());
 
         try (var pool = Migrated.pool()) {
-            Sql.transact(pool, transaction -> {
+            List<UUID> remaining = Sql.transact(pool, transaction -> {
                 insertStopped(transaction, 2, Set.of(handler, formerSource));
                 insertStopped(transaction, 1, Set.of(handler, source));
                 Sql.update(transaction, "insert into warren_queues values ('shop', ?)", handler.queue());
@@ -46,9 +47,10 @@ class InstanceRowsIT {
                 assertThat(beat(rows, transaction).queued()).containsOnly(handler, source);
                 Sql.update(transaction, "delete from warren_queues");
                 assertThat(beat(rows, transaction).queued()).isEmpty();
-                return assertThat(Sql.select(transaction, "select id from warren_instances", row -> row.id("id")))
-                        .containsExactly(rows.instance());
+                return Sql.select(transaction, "select id from warren_instances", row -> row.id("id"));
             });
+
+            assertThat(remaining).containsExactly(rows.instance());
         }
     }
 
