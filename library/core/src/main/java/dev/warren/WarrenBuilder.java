@@ -211,7 +211,8 @@ public final class WarrenBuilder {
     /**
      * Adds a named handler, which has a separate queue, inbox entries, retries and dead letters. An event type can have
      * any number of named handlers, and one name can be used for several event types. The name is stored, so renaming a
-     * handler creates a new handler.
+     * handler creates a new handler. The start is refused if a new name handles a type that a running instance handles
+     * under a name that this one lacks, unless the two instances differ in {@code messaging.handlers.worker}.
      *
      * <p>A name that is used for several types receives their ordered events in order. If named handlers replace an
      * unnamed one, each gets its backlog.
@@ -219,13 +220,12 @@ public final class WarrenBuilder {
      * <p>Instances may have different handlers, and learn of each other's within ten seconds. An instance postpones a
      * message for one that has its handler, which can take several deliveries. A handler counts as removed when an
      * instance has run for ten minutes without seeing it. Its messages in the service's queue then become dead letters,
-     * ordered events no longer wait for its types, and it gets no more copies from a shared existing queue. To confirm
-     * a removal earlier, stop the handler's instances and run
-     * {@code update warren_instances set removed_before = now()}.
+     * and ordered events no longer wait for its types. To confirm a removal earlier, stop the handler's instances and
+     * run {@code update warren_instances set removed_before = now()}.
      *
-     * <p>A handler gets copies of a shared existing queue's messages only from the instances that have learned of it.
-     * If it may be absent for over ten minutes, give it {@linkplain HandlerBuilder#queues its own queue}. An unnamed
-     * handler that counts as removed gets no more events of a type that has named handlers.
+     * <p>A named handler gets copies of a shared existing queue's messages from the instances that have learned of it,
+     * until you delete its own queue. An unnamed handler that counts as removed gets no more events of a type that has
+     * named handlers.
      *
      * <p>If you delete a handler's queue while its retries wait, they become dead letters once it counts as removed.
      * Retries from before a move to another broker keep waiting instead, and the health detail {@code refused} reports
