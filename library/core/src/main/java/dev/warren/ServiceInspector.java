@@ -6,12 +6,15 @@ import dev.warren.internal.amqp.BrokerFailures;
 import dev.warren.internal.amqp.Connections;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.TopologySettings;
+import dev.warren.internal.codec.WireFields;
 import dev.warren.internal.declarations.ServiceEvents;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.QueueInspection;
 import dev.warren.internal.runtime.Deployment;
 import dev.warren.internal.runtime.DeploymentCheck;
+import dev.warren.internal.runtime.PublishedFields;
+import dev.warren.internal.runtime.PublishedType;
 import dev.warren.internal.saga.ReleaseCheck;
 import dev.warren.internal.saga.SagaInspection;
 import dev.warren.messaging.database.Sql;
@@ -21,8 +24,10 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
 /** Checks and exports a builder's service without starting it. */
@@ -51,8 +56,25 @@ record ServiceInspector(Description service, EngineOptions options) {
         service.check().requireReadableEvents();
         return DeploymentCheck.run(
                 deployment(),
-                new DeploymentCheck.Refusals(storedSagas()::problems, this::renamedListeners, options.tableCheck),
+                new DeploymentCheck.Refusals(
+                        storedSagas()::problems,
+                        this::renamedListeners,
+                        options.tableCheck,
+                        publishedFields()::problems),
                 startupTimeout);
+    }
+
+    PublishedFields publishedFields() {
+        var types = new ArrayList<PublishedType>();
+        for (Class<?> event : service.published) {
+            String name = service.definition(event).name();
+            boolean isPlain = service.routing.destinations.containsKey(event);
+            boolean isCertain = isPlain || !service.inferred.contains(event) || !service.consumed.contains(event);
+            Set<String> removed = Set.copyOf(service.removedFields.getOrDefault(event, Set.of()));
+            WireFields.of(service.codec, event, isPlain)
+                    .ifPresent(fields -> types.add(new PublishedType(name, event, fields, removed, isCertain)));
+        }
+        return new PublishedFields(service.name, types);
     }
 
     private List<String> renamedListeners(java.sql.Connection transaction) throws SQLException {

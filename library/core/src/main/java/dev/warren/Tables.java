@@ -34,6 +34,7 @@ import java.util.List;
  *   <li>{@code warren_instances}, {@code warren_queues}: what each instance declares, and the consumed queues.
  *   <li>{@code warren_consumers}, {@code warren_returning_messages}: what deadlines wait for.
  *   <li>{@code erased_subjects}, {@code warren_erasures}: erased subjects, and unfinished erasures.
+ *   <li>{@code warren_published_fields}: the fields of the published events in each release.
  *   <li>{@code caught_up}: whether the service has caught up from the journal.
  *   <li>{@code warren_services}: the service that owns the tables.
  *   <li>{@code messaging_schema_history}: the applied migrations.
@@ -57,7 +58,7 @@ import java.util.List;
  *         'warren_saga_calls', 'warren_saga_definitions', 'warren_console_audit', 'erased_subjects', 'caught_up',
  *         'warren_services', 'warren_pauses', 'warren_markers', 'warren_subscriptions', 'warren_queues',
  *         'warren_consumers', 'warren_returning_messages', 'warren_instances', 'warren_waiting_events',
- *         'warren_saga_commands', 'warren_erasures', 'messaging_schema_history']
+ *         'warren_saga_commands', 'warren_erasures', 'warren_published_fields', 'messaging_schema_history']
  *     loop
  *         execute format('alter table %I set schema warren', name);
  *     end loop;

@@ -22,6 +22,7 @@ final class FullTables {
             "warren_markers",
             "warren_subscriptions",
             "warren_consumers",
+            "warren_published_fields",
             "warren_queues",
             "warren_instances");
 

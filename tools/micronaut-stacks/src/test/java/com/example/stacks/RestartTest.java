@@ -254,6 +254,15 @@ class RestartTest {
     }
 
     @Test
+    void the_published_fields_are_recorded_with_each_mapper() throws Exception {
+        String fields = "extras\nfrom\nmonth\nnote\nstay";
+
+        assertThat(application.query(
+                        "select convert_from(fields, 'UTF8') from warren_published_fields where type = 'garage.booked.v1'"))
+                .containsExactly(fields, fields);
+    }
+
+    @Test
     void a_class_that_serde_would_send_empty_stops_the_start() {
         var settings = Map.<String, Object>of("warren.enabled", false, "washing", true, "warren.json", "application-for-existing");
 

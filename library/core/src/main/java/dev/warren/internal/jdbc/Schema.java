@@ -27,7 +27,7 @@ public record Schema(@Nullable String name) {
             ordered_subjects ordered_types held_events warren_sagas warren_saga_audit warren_console_audit
             warren_services warren_saga_definitions warren_saga_calls warren_pauses warren_markers
             warren_subscriptions warren_consumers warren_returning_messages warren_queues warren_instances
-            warren_waiting_events warren_saga_commands warren_erasures""".split("\\s"));
+            warren_waiting_events warren_saga_commands warren_erasures warren_published_fields""".split("\\s"));
 
     private interface Wrapper {
         Object wrapped();

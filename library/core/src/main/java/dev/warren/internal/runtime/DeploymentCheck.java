@@ -25,9 +25,13 @@ public final class DeploymentCheck {
      * @param sagas returns the problems of the stored sagas
      * @param listeners returns the listeners that would be renamed
      * @param json returns why a starter's JSON would change
+     * @param fields returns the published fields that this build lacks
      */
     public record Refusals(
-            Sql.Work<List<String>> sagas, Sql.Work<List<String>> listeners, Sql.Work<List<String>> json) {}
+            Sql.Work<List<String>> sagas,
+            Sql.Work<List<String>> listeners,
+            Sql.Work<List<String>> json,
+            Sql.Work<List<String>> fields) {}
 
     /** @param timeout for each part */
     public static List<String> run(Deployment deployment, Refusals refusals, Duration timeout)
@@ -52,6 +56,7 @@ public final class DeploymentCheck {
         query("STORED_SAGAS", "the stored sagas", refusals.sagas());
         query("RENAMED_LISTENER", "the listeners' names", refusals.listeners());
         query("EARLIER_JSON", "the JSON of earlier releases", refusals.json());
+        query("REMOVED_FIELD", "the fields of the published events", refusals.fields());
         for (StoredEvents events : StoredEvents.all(deployment)) {
             findings.run("the " + events.name(), timeout, it -> events.check(deployment, samplingTime(), it));
         }
