@@ -58,7 +58,7 @@ class PublishedFieldsIT {
     private List<String> recorded(String condition) throws SQLException {
         return workshop.texts("""
                 select replace(convert_from(fields, 'UTF8'), chr(10), ' ') from warren_published_fields
-                where type = '%s' and %s order by id""".formatted(TYPE, condition));
+                where type = '%s' and %s order by position""".formatted(TYPE, condition));
     }
 
     private static void assertRefused(WarrenBuilder service, String... texts) {

@@ -29,11 +29,11 @@ public final class PublishedFields {
 
     private static final String SELECT =
             "select type, fields, is_published from /*warren.*/warren_published_fields where " + OF_SERVICE
-                    + " order by id";
+                    + " order by position, id";
 
     private static final String INSERT = """
-            insert into /*warren.*/warren_published_fields (service_id, type, fields)
-            select id, ?, ? from /*warren.*/warren_services where name = ?""";
+            insert into /*warren.*/warren_published_fields (service_id, type, position, fields)
+            select id, ?, ?, ? from /*warren.*/warren_services where name = ?""";
 
     private static final String MARK_PUBLISHED =
             "update /*warren.*/warren_published_fields set is_published = true where type = ? and not is_published and "
@@ -100,7 +100,7 @@ public final class PublishedFields {
         for (PublishedType type : types) {
             List<Recorded> earlier = ofType(type, all);
             if (isNew(type, earlier)) {
-                Sql.update(transaction, INSERT, type.name(), type.text().getBytes(UTF_8), service);
+                Sql.update(transaction, INSERT, type.name(), earlier.size(), type.text().getBytes(UTF_8), service);
             }
             if (type.isCertain() && earlier.stream().noneMatch(Recorded::isPublished)) {
                 Sql.update(transaction, MARK_PUBLISHED, type.name(), service);
