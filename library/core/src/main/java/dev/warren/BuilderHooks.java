@@ -46,6 +46,15 @@ record BuilderHooks(Description service, EngineOptions options) implements Frame
     }
 
     @Override
+    public void mayPublish(List<Class<?>> events) {
+        for (Class<?> event : events) {
+            if (service.published.add(event)) {
+                service.inferred.add(event);
+            }
+        }
+    }
+
+    @Override
     public boolean hasSaga(String name) {
         return service.sagas.types.containsKey(name);
     }

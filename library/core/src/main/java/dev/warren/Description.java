@@ -66,6 +66,13 @@ final class Description {
 
     final List<RecurringEvent> repeats = new ArrayList<>();
     final List<Answer<?, ?>> answers = new ArrayList<>();
+
+    /** The published classes that a starter has chosen by the prefix of their name. */
+    final Set<Class<?>> inferred = new HashSet<>();
+
+    final Map<Class<?>, Set<String>> removedFields = new HashMap<>();
+    Consumer<Class<?>> onFirstWrite = event -> {};
+
     boolean catchesUp;
     boolean managesTransactions;
 
@@ -177,6 +184,10 @@ final class Description {
         return definition == null ? EventBuilder.annotated(event) : definition;
     }
 
+    void removeFields(Class<?> event, List<String> fields) {
+        removedFields.computeIfAbsent(event, it -> new HashSet<>()).addAll(fields);
+    }
+
     boolean isEvent(Class<?> type) {
         return named.containsKey(type) || type.isAnnotationPresent(Event.class);
     }
@@ -199,7 +210,7 @@ final class Description {
             return hosting.contract();
         }
         var writer = new EventWriter(
-                codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders, routing.marksMapper);
+                codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders, routing.marksMapper, onFirstWrite);
         return events().contract(names(published.stream()), writer, privacy());
     }
 

@@ -24,6 +24,7 @@ import dev.warren.internal.runtime.InstanceMeters;
 import dev.warren.internal.runtime.KeepAlive;
 import dev.warren.internal.runtime.MessagePath;
 import dev.warren.internal.runtime.PendingWork;
+import dev.warren.internal.runtime.PublishedFields;
 import dev.warren.internal.runtime.RunningService;
 import dev.warren.internal.runtime.SagaOutput;
 import dev.warren.internal.runtime.ServiceDefinition;
@@ -61,6 +62,7 @@ final class ServiceAssembly {
     private final Duration timeout;
     private final Engine engine;
     private final StartupCheck check;
+    private final PublishedFields fields;
     private final InstanceDeclarations instances;
     private final SagaRuntime sagas;
     private final List<HandlerDefinition> handlers;
@@ -98,6 +100,8 @@ final class ServiceAssembly {
                             options.tracing,
                             hosting == null ? new DatabaseClock(Clock.systemUTC()) : hosting.clock()));
             engine.addMeters(meters);
+            fields = new ServiceInspector(service, options).publishedFields();
+            service.onFirstWrite = fields::noteWritten;
             check = new StartupCheck(new ServiceInspector(service, options).deployment());
             DataSource tables = engine.dependencies().database();
             instances = new InstanceDeclarations(service.participant(), tables);
@@ -156,9 +160,11 @@ final class ServiceAssembly {
             if (upgradeCheck != null) {
                 parts.path.checkBeforeMigrations(upgradeCheck);
             }
+            fields.checkAtStart(parts.consumers);
             Assembled own = assemble(parts);
             assembled.complete(own);
             startParts(parts, own);
+            fields.recordStart(parts.path, instances, timeout);
             // Consuming begins last, so that the caller can store the result before a handler needs it.
             engine.release();
             return new Saga<>(own.warren(), commands(parts.path));

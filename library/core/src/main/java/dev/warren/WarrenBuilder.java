@@ -184,6 +184,23 @@ public final class WarrenBuilder {
     }
 
     /**
+     * Confirms that no consumer reads some fields which earlier releases published under this event's name. Without it,
+     * {@link #start()} and {@link #check()} refuse a class that lacks such a field. Once this release has started, later
+     * ones no longer need the call.
+     *
+     * <p>Warren compares the names in the JSON, up to six levels deep. The fields of sealed subtypes and of those in a
+     * class's {@code @JsonSubTypes} count as fields of their supertype. It does not see what your own serializer or
+     * {@link #codec} writes. The Spring starter infers what an application publishes, so it checks a class that also
+     * has a listener only after the service has published such an event.
+     *
+     * @param fields the paths that the refusal lists, such as {@code lines.price}; each includes the fields within it
+     */
+    public WarrenBuilder removedFields(Class<?> event, String... fields) {
+        service.removeFields(event, List.of(fields));
+        return this;
+    }
+
+    /**
      * Adds the unnamed handler of an event type, with default options: each event is handled in a separate transaction,
      * on a thread that is shared with other handlers. A sealed type that is no event stands for the events it permits.
      *

@@ -4,6 +4,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.ForeignMessage;
 import dev.warren.internal.codec.ForwardingCodec;
+import dev.warren.internal.codec.JsonFields;
 import dev.warren.internal.codec.MessageBody;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -28,6 +29,11 @@ record ApplicationCodec(CheckedCodec own, ApplicationMapper application, boolean
     @Override
     public void requireFrameworkContent(Class<?> event, boolean isPlain) {
         application.requireContent(event, isPlain);
+    }
+
+    @Override
+    public JsonFields frameworkFields(Class<?> type) {
+        return application.writtenFields(type);
     }
 
     @Override

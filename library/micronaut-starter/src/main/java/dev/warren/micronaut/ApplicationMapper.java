@@ -9,6 +9,7 @@ import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.EventClass;
 import dev.warren.internal.codec.EventClassCheck;
 import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.JsonFields;
 import dev.warren.internal.connections.Failures;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.core.beans.exceptions.IntrospectionException;
@@ -78,6 +79,15 @@ final class ApplicationMapper {
         if (!isPlain && !beans.containsProperty(inclusionProperty())) {
             new EventClass(event).parts().forEach(part -> requireEmptyValues(event, part));
         }
+    }
+
+    JsonFields writtenFields(Class<?> type) {
+        if (isSerde()) {
+            return new SerdeFields(mapper, beans).of(type);
+        }
+        return beans.findBean(ObjectMapper.class)
+                .map(it -> new Jackson2Codec(it).writtenFields(type, type))
+                .orElseGet(() -> new JsonFields(type, false, false, List.of()));
     }
 
     private void requireEmptyValues(Class<?> event, Class<?> part) {

@@ -54,7 +54,7 @@ final class SecondReading {
         }
     }
 
-    private static @Nullable PropertyNamingStrategy strategy(String name) {
+    static @Nullable PropertyNamingStrategy strategy(String name) {
         return NAMINGS.get(name.replace("_", "").toLowerCase(Locale.ROOT));
     }
 

@@ -122,7 +122,7 @@ record SerdeCheck(JsonMapper serde, ApplicationContext beans) {
         }
     }
 
-    private boolean hasOwnSerializer(Class<?> event) {
+    boolean hasOwnSerializer(Class<?> event) {
         return BeanIntrospector.SHARED
                         .getIntrospection(event)
                         .stringValue(CONFIG, "serializerClass")

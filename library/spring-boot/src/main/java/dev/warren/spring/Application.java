@@ -54,7 +54,7 @@ record Application(ConfigurableListableBeanFactory beans, Environment environmen
         new SagaBeans(beans::getBeanProvider, awaitStart).addTo(builder);
         Set<Class<?>> consumed = hooks.consumed();
         Class<?>[] published = new DeclaredEvents(beans, environment).published(consumed);
-        builder.publishes(published);
+        hooks.mayPublish(List.of(published));
         beans.getBean(DomainEventsConfiguration.BEAN, DomainEvents.class).requireChoice(List.of(published));
         all(ConsumeInterceptor.class).forEach(builder::consumeInterceptor);
         all(PublishInterceptor.class).forEach(builder::publishInterceptor);

@@ -50,6 +50,11 @@ public interface CheckedCodec {
         return Optional.empty();
     }
 
+    /** Returns the properties that the framework's mapper writes for an event class, or for a part of it. */
+    default JsonFields frameworkFields(Class<?> type) {
+        return new JsonFields(type, false, false, List.of());
+    }
+
     /** Describes the fields of an event that Serde and Jackson are known to encode differently. */
     default List<String> disputedFields(Type event, boolean isPublished) {
         return List.of();

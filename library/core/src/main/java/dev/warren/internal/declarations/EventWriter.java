@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Writes the body of each message that a service publishes. Thread-safe. */
 public final class EventWriter {
@@ -20,19 +21,22 @@ public final class EventWriter {
     private final Set<Class<?>> plain;
     private final FrameworkHeaders frameworkHeaders;
     private final boolean marksMapper;
+    private final Consumer<Class<?>> onFirstWrite;
     private final Map<Class<?>, Map<String, Object>> sources = new ConcurrentHashMap<>();
     private final Map<Class<?>, SubclassCheck> subclasses = new ConcurrentHashMap<>();
 
     /**
      * @param plain the classes that go to an existing exchange
      * @param marksMapper whether their messages state that a mapper which the application has set wrote them
+     * @param onFirstWrite receives each class once, and must not block
      */
     public EventWriter(
-            CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper) {
+            CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper, Consumer<Class<?>> onFirstWrite) {
         this.codec = codec;
         this.plain = plain;
         this.frameworkHeaders = frameworkHeaders;
         this.marksMapper = marksMapper;
+        this.onFirstWrite = onFirstWrite;
     }
 
     FrameworkHeaders frameworkHeaders() {
@@ -67,10 +71,11 @@ public final class EventWriter {
     }
 
     private Map<String, Object> source(Class<?> event, BooleanSupplier mapperWritesZeros) {
-        return sources.computeIfAbsent(
-                event,
-                it -> MessageSource.describing(
-                        !Zeros.areOmittedIn(it) && mapperWritesZeros.getAsBoolean(),
-                        codec.isDefault() ? KotlinTypes.unwrittenNames(codec, it) : Set.of()));
+        return sources.computeIfAbsent(event, it -> {
+            onFirstWrite.accept(it);
+            return MessageSource.describing(
+                    !Zeros.areOmittedIn(it) && mapperWritesZeros.getAsBoolean(),
+                    codec.isDefault() ? KotlinTypes.unwrittenNames(codec, it) : Set.of());
+        });
     }
 }

@@ -20,6 +20,7 @@ import dev.warren.internal.health.Unfinished.Kind;
 import dev.warren.internal.jdbc.MessagingConfiguration;
 import dev.warren.internal.journal.CatchUp;
 import dev.warren.internal.support.Participant;
+import dev.warren.messaging.database.Sql;
 import io.micrometer.core.instrument.Gauge;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class Consumers {
     private final QueueReader listener;
     private final Optional<Handlers> handlers;
     private final Optional<DeciderPause> pause;
+    private Optional<Sql.Work<List<String>>> firstCheck = Optional.empty();
 
     /** @param handlers have added their routes to the path; empty if the decider consumes all events */
     public Consumers(MessagePath path, Optional<Handlers> handlers) {
@@ -113,6 +115,9 @@ public final class Consumers {
 
     List<String> checkTables() throws SQLException {
         List<String> problems = path.owner().register();
+        if (problems.isEmpty() && firstCheck.isPresent()) {
+            problems = Sql.transact(resources.database(), firstCheck.get());
+        }
         if (problems.isEmpty()) {
             problems = new RenamedService(participant, resources.database()).takeOver();
         }
@@ -120,6 +125,11 @@ public final class Consumers {
             pause.get().start();
         }
         return problems.isEmpty() && handlers.isPresent() ? handlers.get().checkStoredState() : problems;
+    }
+
+    /** Makes {@link #checkTables} refuse the start while this check has a result. Call it before the start. */
+    void checkFirst(Sql.Work<List<String>> problems) {
+        firstCheck = Optional.of(problems);
     }
 
     void start() {

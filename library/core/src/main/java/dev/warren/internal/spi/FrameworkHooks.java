@@ -32,6 +32,9 @@ public interface FrameworkHooks {
     /** Makes the service use a host's contract, settings and clock, and start without waiting for its database. */
     void host(Hosting hosting);
 
+    /** Lets the service publish these events, although it may be only a consumer of some. */
+    void mayPublish(List<Class<?>> events);
+
     boolean hasSaga(String name);
 
     boolean hasBroker();
