@@ -148,7 +148,7 @@ class BrokerCheckIT {
     }
 
     @Test
-    void a_topic_permission_that_excludes_the_next_version_stops_the_start() throws Exception {
+    void a_topic_permission_that_excludes_the_other_versions_stops_the_start() throws Exception {
         // Newer brokers accept a topic permission only for an exchange that exists.
         admin.put("exchanges/%s/workshop.events".formatted(vhost), Map.of("type", "topic", "durable", true));
         admin.put(
@@ -157,7 +157,7 @@ class BrokerCheckIT {
 
         try (Warren warren = service().start()) {
             await().untilAsserted(() -> assertThatThrownBy(() -> warren.awaitBroker(Duration.ofSeconds(1)))
-                    .hasMessageContaining("workshop.job.v2"));
+                    .hasMessageContaining("workshop.job.*"));
         }
     }
 

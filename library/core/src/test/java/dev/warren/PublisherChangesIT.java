@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,9 @@ class PublisherChangesIT {
 
     @Event("sales.ordered.v2")
     record Ordered(String order, String channel) {}
+
+    @Event("sales.ordered.v4")
+    record OrderedV4(String order) {}
 
     @Event("sales.paid.v1")
     record Paid(String order) {}
@@ -47,7 +51,7 @@ class PublisherChangesIT {
     private final Warren sales = Warren.service("sales")
             .database(salesDatabase)
             .broker(workshop.vhost.amqpUri().toString())
-            .publishes(OrderedV1.class, Ordered.class, Paid.class, BookedV1.class, Booked.class)
+            .publishes(OrderedV1.class, Ordered.class, OrderedV4.class, Paid.class, BookedV1.class, Booked.class)
             .start();
 
     PublisherChangesIT() throws Exception {}
@@ -74,8 +78,8 @@ class PublisherChangesIT {
                 .handler("ledger", OrderedV1.class, it -> it.transactional((old, t) -> Workshop.store(t, old.order())));
     }
 
-    /** Spares the minute for which an unknown type waits for a newer instance. */
-    private boolean endPostponements() throws SQLException {
+    /** Spares the minute for which an unknown type waits for a newer instance. Returns the number of dead letters. */
+    private int endPostponements() throws SQLException {
         for (var row : Sql.select(
                 workshop.database,
                 "select id, properties from outbox where said_at > now()",
@@ -85,7 +89,7 @@ class PublisherChangesIT {
                     workshop.database,
                     it -> Sql.update(it, "update outbox set properties = ? where id = ?", properties, row.getKey()));
         }
-        return !workshop.texts("select id from dead_letters").isEmpty();
+        return workshop.texts("select id from dead_letters").size();
     }
 
     @Test
@@ -93,24 +97,58 @@ class PublisherChangesIT {
         Warren old = workshop.start(oldConsumer());
         send(new OrderedV1("chair"));
         send(new Ordered("chair", "web"));
-        await().until(this::endPostponements);
+        await().until(() -> endPostponements() == 1);
         var letter = workshop.awaitDeadLetters(1).getFirst();
-        assertThat(letter.reason()).contains("newer version").doesNotContain("unbind");
+        assertThat(letter.reason()).contains("an upcast for this version").doesNotContain("unbind");
         old.close();
 
         Warren upgraded = workshop.start(oldConsumer()
                 .handler(
-                        "new",
+                        "ledger",
                         Ordered.class,
                         it -> it.transactional((event, t) -> Workshop.store(t, event.channel()))));
         upgraded.deadLetters().redrive(letter.id(), false, "operator");
-        // The first handler's queue is still bound to this version.
-        send(new Ordered("table", "phone"));
         upgraded.awaitIdle(Await.LIMIT);
 
-        assertThat(workshop.done()).containsExactlyInAnyOrder("chair", "web", "phone");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactlyInAnyOrder("chair", "web"));
         upgraded.deadLetters().find(letter.id());
         assertThat(workshop.texts("select status from dead_letters")).containsExactly("HANDLED");
+    }
+
+    @Test
+    void each_handler_parks_a_version_that_it_lacks_unless_its_own_was_sent_too() throws Exception {
+        workshop.start(workshop.service()
+                .on(OrderedV1.class, (old, t) -> Workshop.store(t, "invoice " + old.order()))
+                .handler(
+                        "mail",
+                        Ordered.class,
+                        it -> it.transactional((event, t) -> Workshop.store(t, "mail " + event.order()))));
+
+        send(new OrderedV1("both"), new Ordered("both", "web"));
+        await().until(() -> skipped() == 2);
+        send(new OrderedV1("old"), new Ordered("new", "web"), new OrderedV4("future"));
+        await().until(() -> endPostponements() == 4);
+
+        assertThat(workshop.texts("select handler || ' ' || type from dead_letters"))
+                .containsExactlyInAnyOrder(
+                        "workshop sales.ordered.v2",
+                        "workshop sales.ordered.v4",
+                        "workshop/mail sales.ordered.v1",
+                        "workshop/mail sales.ordered.v4");
+        assertThat(workshop.done()).containsExactlyInAnyOrder("invoice both", "mail both", "invoice old", "mail new");
+    }
+
+    @Test
+    void a_message_whose_routing_key_only_resembles_a_version_is_skipped() throws Exception {
+        workshop.start(oldConsumer());
+
+        var broker = workshop.vhost.admin().connections(workshop.vhost.host(), workshop.vhost.port(), workshop.vhost.name());
+        try (var connection = broker.newConnection()) {
+            connection.createChannel().basicPublish("sales.events", "sales.ordered.eu", null, new byte[] {'{', '}'});
+            await().until(() -> skipped() == 1);
+        }
+
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
     @Test
@@ -125,22 +163,49 @@ class PublisherChangesIT {
     }
 
     @Test
-    void an_older_version_is_parked_even_if_the_newer_one_was_sent_too() throws Exception {
+    void an_older_version_is_parked_if_the_stopped_release_may_have_skipped_the_newer_one() throws Exception {
         workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> {})).close();
         send(new OrderedV1("chair"), new Ordered("chair", "web"));
         workshop.execute("update warren_instances set removed_before = now()");
         workshop.start(workshop.service().on(Ordered.class, (event, t) -> {}));
 
-        await().until(this::endPostponements);
+        await().until(() -> endPostponements() > 0);
 
         assertThat(workshop.texts("select type from dead_letters")).containsExactly("sales.ordered.v1");
     }
 
     @Test
-    void an_upcast_does_not_double_an_event_that_is_sent_in_both_versions() throws Exception {
+    void an_upcast_handles_an_event_that_is_sent_in_both_versions_once_and_parks_nothing() throws Exception {
         workshop.start(billsNewVersion().upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
 
-        assertHandledOnceIfSentInBothVersions();
+        send(new OrderedV1("chair"), new Ordered("chair", "web"), new Ordered("table", "web"), new OrderedV1("table"));
+
+        await().until(() -> skipped() == 2 && workshop.done().size() == 2);
+        assertThat(workshop.done()).containsExactlyInAnyOrder("chair", "table");
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
+    }
+
+    @Test
+    void ordered_events_stay_in_order_while_an_upcast_skips_their_second_copies() throws Exception {
+        var gate = new CountDownLatch(1);
+        workshop.start(workshop.service()
+                .upcast(BookedV1.class, Booked.class, old -> new Booked(old.account(), old.number()))
+                .on(Booked.class, (booked, transaction) -> {
+                    Workshop.pass(gate);
+                    Workshop.store(transaction, booked.account() + booked.number());
+                }));
+
+        try {
+            send(new BookedV1("a", 1), new Booked("a", 1));
+            send(new Booked("a", 2), new BookedV1("a", 2));
+            send(new Booked("a", 3));
+            await().until(() -> workshop.texts("select message_id from held_events").size() == 2);
+        } finally {
+            gate.countDown();
+        }
+
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("a1", "a2", "a3"));
+        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
     }
 
     @Test
@@ -148,7 +213,10 @@ class PublisherChangesIT {
         workshop.start(workshop.service().on(OrderedV1.class, (old, t) -> Workshop.store(t, old.order())));
         workshop.start(billsNewVersion());
 
-        assertHandledOnceIfSentInBothVersions();
+        send(new OrderedV1("chair"), new Ordered("chair", "web"));
+
+        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("also sent as sales.ordered.v1");
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("chair"));
     }
 
     @Test
@@ -163,13 +231,6 @@ class PublisherChangesIT {
 
     private WarrenBuilder billsNewVersion() {
         return workshop.service().on(Ordered.class, (event, t) -> Workshop.store(t, event.order()));
-    }
-
-    private void assertHandledOnceIfSentInBothVersions() throws Exception {
-        send(new OrderedV1("chair"), new Ordered("chair", "web"));
-
-        assertThat(workshop.awaitDeadLetters(1).getFirst().reason()).contains("also sent as sales.ordered.v1");
-        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("chair"));
     }
 
     @Test

@@ -7,7 +7,6 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.internal.amqp.QueueReader.Upkeep;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Participant.Binding;
-import dev.warren.internal.support.Versions;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -49,7 +48,7 @@ public final class Bindings implements Upkeep {
         void run(Connection connection) throws IOException, InterruptedException;
     }
 
-    private volatile Predicate<String> isNeededByPeer = type -> false;
+    private volatile Predicate<String> isNeededByPeer = key -> false;
     private volatile Check check = connection -> {};
     private final Participant participant;
     private final ManagementApi management;
@@ -94,9 +93,9 @@ public final class Bindings implements Upkeep {
         check = further;
     }
 
-    /** Names the types that another instance handles from the service's queue. */
-    public void keepBound(Predicate<String> types) {
-        isNeededByPeer = types;
+    /** Names the binding keys that the unnamed handlers of another instance need. */
+    public void keepBound(Predicate<String> keys) {
+        isNeededByPeer = keys;
     }
 
     public void measure(MeterRegistry meters) {
@@ -218,21 +217,20 @@ public final class Bindings implements Upkeep {
         Instant checked = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var missing = missing();
         declare(channel.getConnection());
+        var versions = new VersionBindings(participant);
         for (String queue : participant.queues().keySet()) {
-            for (Binding binding : participant.bindings(queue)) {
+            var bindings = new ArrayList<>(participant.bindings(queue));
+            bindings.addAll(versions.wanted(queue));
+            for (Binding binding : bindings) {
                 channel.queueBind(queue, binding.exchange(), binding.routingKey());
-                // A publisher's next version must become a dead letter. A wildcard would also bring older versions.
-                for (String next : Versions.after(binding.routingKey(), participant.consumes())) {
-                    channel.queueBind(queue, binding.exchange(), next);
-                }
             }
         }
-        // An earlier release may have handled these types from the service's queue.
-        var moved = new ArrayList<>(participant.bindings());
-        moved.removeAll(participant.bindings(participant.queue()));
-        moved.removeIf(it -> isNeededByPeer.test(it.routingKey()));
-        for (Binding binding : moved) {
-            channel.queueUnbind(participant.queue(), binding.exchange(), binding.routingKey());
+        for (String queue : participant.queues().keySet()) {
+            for (Binding binding : versions.obsolete(queue)) {
+                if (!isNeededByPeer.test(binding.routingKey())) {
+                    channel.queueUnbind(queue, binding.exchange(), binding.routingKey());
+                }
+            }
         }
         missing.ifPresent(lost -> {
             reportRepaired(lost);

@@ -51,7 +51,14 @@ public final class Deliveries {
         redeliveries = new Redeliveries(context, outages, background, acknowledgements);
         Participant service = context.service();
         table = new RouteTable(service);
-        dispatcher = new Dispatcher(service, table, new PeerRouting(service), new RequiredOrder(service), messages);
+        dispatcher = new Dispatcher(
+                service,
+                table,
+                new PeerRouting(service),
+                new HandlerVersions(service, table),
+                handler -> new SecondCopyRoute(handler, context, outages, background),
+                new RequiredOrder(service),
+                messages);
     }
 
     /** Takes a delivery from one of the service's queues, on the connection's thread. Never blocks. */
@@ -116,6 +123,7 @@ public final class Deliveries {
     /** Lets messages wait for the handlers of other instances. */
     public void shareWith(InstanceDeclarations instances) {
         dispatcher.peers().shareWith(instances);
+        dispatcher.versions().shareWith(instances);
     }
 
     public RequiredOrder requiredOrder() {

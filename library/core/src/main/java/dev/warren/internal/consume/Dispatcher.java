@@ -1,7 +1,6 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
-import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Dispatch.Origin;
 import dev.warren.internal.consume.Dispatch.Target;
 import dev.warren.internal.consume.FailedMessages.Failure;
@@ -14,17 +13,29 @@ import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.Retries;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Makes every decision about a delivery, which {@link Deliveries} then performs. It also reports a delivery that has
  * waited long for another instance. Never blocks. Thread-safe.
+ *
+ * @param skipping returns the {@link SecondCopyRoute} of a handler
  */
 record Dispatcher(
-        Participant service, RouteTable table, PeerRouting peers, RequiredOrder order, EventMessages<?> messages) {
+        Participant service,
+        RouteTable table,
+        PeerRouting peers,
+        HandlerVersions versions,
+        UnaryOperator<Route> skipping,
+        RequiredOrder order,
+        EventMessages<?> messages) {
     private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
+    private static final String ADD_VERSION =
+            "Release it with a handler or an upcast for this version, and then redrive the event";
 
     /** Decodes a delivery, unless it is skipped or left to another instance. */
     Action decode(String queue, Delivery delivered) {
@@ -34,7 +45,11 @@ record Dispatcher(
         Delivery delivery = messages.identified(delivered);
         String type = UnknownTypes.typeOf(delivery);
         boolean isUnknown = type != null && !service.consumes().contains(type);
-        if (isUnknown && isSentInConsumedVersion(queue, delivery)) {
+        List<String> others = type == null ? List.of() : versions.consumedInstead(queue, delivery, type);
+        if (type != null && !others.isEmpty()) {
+            return forOtherVersion(queue, delivery, type, others);
+        }
+        if (isUnknown && isUnwanted(queue, delivery)) {
             return new Action.SkipOtherVersion(delivery);
         }
         // A decider's contract may be able to read a type that only a newer release consumes.
@@ -52,22 +67,43 @@ record Dispatcher(
         return Redeliveries.needsCopy(delivery) ? new Action.Replace(delivery) : new Action.Decoded(delivery, event);
     }
 
-    /**
-     * An older version is never skipped, because an earlier release may have skipped the newer one in its favour. An
-     * ordered event is postponed first, until the other instances are known. One that has just begun to consume the type
-     * would wait for it.
-     */
-    private boolean isSentInConsumedVersion(String queue, Delivery delivery) {
-        var properties = delivery.properties();
-        return VersionsHeader.older(properties).stream().anyMatch(service.consumes()::contains)
-                && !Headers.of(properties).containsKey(FailedMessages.REDRIVEN)
-                && (table.isCopy(delivery) || !Predecessors.areNamed(properties))
-                && !peers.mayHandle(table.recipient(queue, delivery), delivery);
+    /** Returns whether a message of a type that no handler consumes is owed to none. */
+    private boolean isUnwanted(String queue, Delivery delivery) {
+        Recipient recipient = table.recipient(queue, delivery);
+        return (UnknownTypes.isStray(service, delivery) || versions.isSentAs(service.consumes(), recipient, delivery))
+                && !peers.mayHandle(recipient, delivery)
+                && !peers.mayRead(delivery);
+    }
+
+    /** Decides about an event that its handler consumes only in other versions, whatever the other handlers do. */
+    private Action forOtherVersion(String queue, Delivery delivery, String type, List<String> consumed) {
+        Recipient recipient = table.recipient(queue, delivery);
+        var returning = table.ofQueue(queue).flatMap(route -> route.returning(delivery));
+        // The empty name is that of the unnamed handler, whereas null would also match the named ones.
+        if (peers.mayHandle(new Recipient(service, Objects.requireNonNullElse(recipient.name(), "")), delivery)) {
+            return leaveToPeer(queue, delivery, returning);
+        }
+        if (versions.isSentAs(consumed, recipient, delivery)) {
+            return new Action.SkipOtherVersion(delivery);
+        }
+        Optional<Failure> postponement = UnknownTypes.postponement(delivery);
+        if (postponement.isPresent()) {
+            return new Action.Postpone(delivery, postponement.get(), returning);
+        }
+        String reason = "%s does not consume %s: it consumes %s. %s"
+                .formatted(recipient.label(), type, consumed, ADD_VERSION);
+        if (VersionsHeader.read(delivery.properties()).stream().anyMatch(consumed::contains)) {
+            reason += ". It was also sent in a consumed version, so discard this copy if that one was handled";
+        }
+        return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }
 
     private Action forUnreadable(String queue, Delivery delivery, boolean isUnknown, Throwable thrown) {
         if (peers.mayRead(delivery)) {
             return leaveToPeer(queue, delivery, Optional.empty());
+        }
+        if (UnknownTypes.typeOf(delivery) == null && UnknownTypes.isStray(service, delivery)) {
+            return new Action.SkipOtherVersion(delivery);
         }
         Optional<Action> postponed = isUnknown ? postponement(queue, delivery) : Optional.empty();
         return postponed.orElseGet(() -> {
@@ -81,6 +117,13 @@ record Dispatcher(
     /** Finds the handlers of a decoded event. */
     Action route(String queue, Delivery delivery, ReceivedEvent event) {
         boolean isReplay = Replays.run(delivery.properties()).isPresent();
+        // A CloudEvent in structured mode states its type only in its body.
+        List<String> others = UnknownTypes.typeOf(delivery) == null
+                ? versions.consumedInstead(queue, delivery, event.type())
+                : List.of();
+        if (!others.isEmpty()) {
+            return forOtherVersion(queue, delivery, event.type(), others);
+        }
         var routes = receivers(queue, delivery, event.type(), isReplay);
         if (routes.isEmpty()) {
             return withoutHandler(queue, delivery, event, isReplay);
@@ -107,17 +150,20 @@ record Dispatcher(
                     case EVENT -> event.id();
                     case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
                 };
-                yield new Action.Forward(delivery, event, destinations, inboxId, here);
+                var next = here.map(it -> versions.isSecondCopy(it.recipient(), delivery) ? skipping.apply(it) : it);
+                yield new Action.Forward(delivery, event, destinations, inboxId, next);
             }
         };
     }
 
     private Action handle(Delivery delivery, ReceivedEvent event, Route route) {
+        if (versions.isSecondCopy(route.recipient(), delivery)) {
+            return new Action.Handle(delivery, event, skipping.apply(route));
+        }
         for (String older : VersionsHeader.older(delivery.properties())) {
             if (getsToo(route.recipient(), older, event.type())) {
-                String reason = ("This event was also sent as %s, which the same handler gets through an upcast or in"
-                                + " another release, so it would take effect twice. Consume or publish only one"
-                                + " version. Discard this copy if the other one was handled")
+                String reason = ("This event was also sent as %s while the versions of its handler were changing, so"
+                                + " it could take effect twice. Discard this copy if the other one was handled")
                         .formatted(older);
                 return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
             }
@@ -145,11 +191,6 @@ record Dispatcher(
             return forUnwantedReplay(queue, delivery);
         }
         Recipient recipient = table.recipient(queue, delivery);
-        // The queue was bound to this version while it was unknown, and a later release gave it to other handlers.
-        var successors = table.ofOtherVersion(recipient, type);
-        if (!successors.isEmpty() && !peers.mayHandle(recipient, delivery)) {
-            return new Action.Forward(delivery, event, successors, recipient.inboxId(event.id()), Optional.empty());
-        }
         return postponement(queue, delivery).orElseGet(() -> {
             String problem = noHandler(recipient.label(), type);
             boolean needsBinding =
@@ -219,9 +260,9 @@ record Dispatcher(
 
     private String withRemedy(String reason, String queue, Delivery delivery) {
         String type = String.valueOf(UnknownTypes.typeOf(delivery));
-        if (service.consumes().stream()
-                .anyMatch(it -> Versions.after(it, service.consumes()).contains(type))) {
-            return reason + ". Release the service with a handler for this newer version, and then redrive the event";
+        if (!service.consumes().contains(type)
+                && service.consumes().stream().anyMatch(it -> Versions.areSameEvent(it, type))) {
+            return reason + ". " + ADD_VERSION;
         }
         return UnknownTypes.howToUnbind(delivery, queue)
                 .map(it -> reason + ". " + it)

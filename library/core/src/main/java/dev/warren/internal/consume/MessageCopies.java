@@ -83,12 +83,11 @@ final class MessageCopies {
             throws AbandonedException {
         var properties = delivery.properties();
         String id = String.valueOf(properties.getMessageId());
-        // Nothing must wait for a version that will be skipped.
-        var consumed = context.service().consumes();
+        // Nothing must wait for a version that will be skipped without an inbox row.
         boolean isOrdered = Predecessors.areNamed(properties)
                 && Predecessors.isId(id)
-                && (consumed.contains(String.valueOf(properties.getType()))
-                        || VersionsHeader.older(properties).stream().noneMatch(consumed::contains));
+                && (consumes(recipient, String.valueOf(properties.getType()))
+                        || VersionsHeader.read(properties).stream().noneMatch(it -> consumes(recipient, it)));
         Instant due = outages.transact(delivery, transaction -> {
             Instant now = context.machine().now();
             if (isOrdered && FailedMessages.postponements(Headers.of(properties)) == 0) {
@@ -109,6 +108,11 @@ final class MessageCopies {
         } else {
             context.relay().sendAt(due);
         }
+    }
+
+    private static boolean consumes(Recipient recipient, String type) {
+        var queues = recipient.service().queues();
+        return queues.getOrDefault(recipient.queue(type), Set.of()).contains(type);
     }
 
     int postponed(String queue) {

@@ -4,7 +4,6 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.support.Participant;
-import dev.warren.internal.support.Versions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,18 +77,6 @@ public final class RouteTable {
         return routes(type).stream()
                 .filter(it -> Objects.equals(name, it.recipient().name()))
                 .findFirst();
-    }
-
-    /** Returns the handlers of a type if the recipient handles another version of it, and otherwise none. */
-    List<Destination> ofOtherVersion(Recipient recipient, String type) {
-        boolean hasOtherVersion = routesByType.keySet().stream()
-                .anyMatch(it -> !it.equals(type)
-                        && Versions.areSameEvent(it, type)
-                        && named(recipient.name(), it).isPresent());
-        return routes(type).stream()
-                .filter(it -> hasOtherVersion && !service.routes().isReturnQueue(it.queue()))
-                .map(it -> new Destination(it.recipient(), it.queue()))
-                .toList();
     }
 
     boolean hasOwnQueue(Route route) {

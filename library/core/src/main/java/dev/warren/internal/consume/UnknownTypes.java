@@ -3,7 +3,9 @@ package dev.warren.internal.consume;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages.Failure;
+import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Versions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +48,27 @@ public final class UnknownTypes {
                 .filter(type -> wasRoutedByBinding(delivery, type))
                 .map(type ->
                         ("If its handler was removed, unbind the queue %s from the exchange %s with the routing key"
-                                        + " %s, on the queue's page in RabbitMQ's management UI")
-                                .formatted(queue, Participant.exchangeOf(type), type));
+                                        + " %s and with %s, on the queue's page in RabbitMQ's management UI")
+                                .formatted(queue, Participant.exchangeOf(type), type, Versions.wildcard(type)));
     }
 
-    private static boolean wasRoutedByBinding(Delivery delivery, String type) {
+    /**
+     * Returns whether only the wildcard for the versions of a consumed type has brought a message that is no version of
+     * it, such as one with the routing key {@code order.placed.eu}.
+     */
+    static boolean isStray(Participant service, Delivery delivery) {
+        String key = delivery.envelope().getRoutingKey();
+        int dot = key.lastIndexOf('.');
+        if (dot < 1 || Versions.isVersioned(key) || PlainMessages.sourceQueue(delivery.properties()) != null) {
+            return false;
+        }
+        String wildcard = key.substring(0, dot) + ".*";
+        return service.bindings().stream()
+                .anyMatch(it -> it.exchange().equals(delivery.envelope().getExchange())
+                        && Versions.wildcard(it.routingKey()).equals(wildcard));
+    }
+
+    static boolean wasRoutedByBinding(Delivery delivery, String type) {
         var headers = Headers.of(delivery.properties());
         Object exchange = headers.getOrDefault(
                 FailedMessages.EXCHANGE, delivery.envelope().getExchange());

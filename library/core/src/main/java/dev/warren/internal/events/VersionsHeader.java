@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The header that lists the versions in which an event was sent. A consumer of one of them skips the newer ones. */
+/** The header that lists the versions in which an event was sent. A consumer of one of them skips the others. */
 public final class VersionsHeader {
 
     public static final String NAME = "warren-versions";

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Relates the versions of an event type, such as {@code order.placed.v1} and {@code order.placed.v2}. */
 public final class Versions {
@@ -55,16 +56,28 @@ public final class Versions {
         return known.stream().filter(condition).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the two versions that follow a type, or nothing if a later version is among the known ones. */
-    public static List<String> after(String type, Set<String> known) {
+    public static boolean isVersioned(String type) {
+        return VERSIONED.matcher(type).matches();
+    }
+
+    /** Returns the binding key for all versions of a type, such as {@code order.placed.*}. */
+    public static String wildcard(String type) {
+        return unversioned(type) + ".*";
+    }
+
+    /** Returns whether a binding key is a type itself, or its {@link #wildcard}. */
+    public static boolean matches(String bindingKey, String type) {
+        return bindingKey.equals(type) || bindingKey.equals(wildcard(type));
+    }
+
+    /** Returns the versions whose number differs from that of a type by at most the distance, oldest first. */
+    public static List<String> around(String type, int distance) {
         BigInteger version = number(type);
-        if (version.signum() == 0
-                || known.stream()
-                        .anyMatch(it -> areSameEvent(it, type) && number(it).compareTo(version) > 0)) {
-            return List.of();
-        }
-        String prefix = unversioned(type) + ".v";
-        return List.of(prefix + version.add(BigInteger.ONE), prefix + version.add(BigInteger.TWO));
+        return IntStream.rangeClosed(-distance, distance)
+                .mapToObj(it -> version.add(BigInteger.valueOf(it)))
+                .filter(it -> it.signum() > 0)
+                .map(it -> unversioned(type) + ".v" + it)
+                .toList();
     }
 
     private static BigInteger number(String type) {

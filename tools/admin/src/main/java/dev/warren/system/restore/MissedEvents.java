@@ -5,6 +5,7 @@ import static dev.warren.system.restore.AfterRestore.ORDERS;
 
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.SagaOrigin;
+import dev.warren.internal.support.Versions;
 import dev.warren.local.management.ManagementApi.BindingView;
 import dev.warren.system.replay.JournalSource;
 import dev.warren.system.replay.StoredMessage;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 /** Delivers from the journal what the restored services had not handled yet at the restored moment. For one run. */
 final class MissedEvents {
 
-    private record Subscription(ServiceDatabase database, String queue, String type, Instant since) {}
+    private record Subscription(ServiceDatabase database, String queue, String bindingKey, Instant since) {}
 
     private final RestoredShop shop;
     private final EventQueues queues;
@@ -107,8 +108,11 @@ final class MissedEvents {
         if (event.type().equals("notification.sent.v1") && !at.isBefore(emailsSince)) {
             LostWork.subject(event).ifPresent(sentEmails::add);
         }
+        // A queue is bound to a type, and to the wildcard for its versions.
+        var reached = new HashSet<String>();
         for (Subscription it : subscriptions) {
-            if (it.type().equals(event.type())
+            if (Versions.matches(it.bindingKey(), event.type())
+                    && reached.add(it.queue())
                     && !at.isBefore(it.since())
                     && !isHandled(event, it.database())
                     && !lost.includes(event, it.queue())) {

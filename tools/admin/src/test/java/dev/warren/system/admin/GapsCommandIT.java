@@ -49,6 +49,7 @@ class GapsCommandIT {
                     .start()) {
                 warren.awaitBroker(Await.LIMIT);
                 admin.createChannel().queueUnbind("library.events", "book.events", "book.returned.v1");
+                admin.createChannel().queueUnbind("library.events", "book.events", "book.returned.*");
 
                 assertThat(gaps(stored, "dismiss", lose(warren, stored, "dismissed")))
                         .contains("The gap of library is dismissed");

@@ -57,6 +57,7 @@ class ReplayToAnyServiceIT {
                 publish(warren, "handled");
                 for (String queue : List.of("library.events", "library.handler.fines.events")) {
                     admin.createChannel().queueUnbind(queue, "book.events", "book.returned.v1");
+                    admin.createChannel().queueUnbind(queue, "book.events", "book.returned.*");
                 }
                 publish(warren, "missed");
             }

@@ -4,6 +4,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Versions;
 import dev.warren.local.Await;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.chaos.runner.Fault;
@@ -119,7 +120,10 @@ record MessageFaults(Broker broker, Consumer<Traffic.Poison> poisoned, Random ra
         Participant.Binding binding = kept.get(random.nextInt(kept.size()));
         Instant from = Instant.now();
         return new Fault(
-                work(channel -> channel.queueUnbind(consumer.queue(), binding.exchange(), binding.routingKey())),
+                work(channel -> {
+                    channel.queueUnbind(consumer.queue(), binding.exchange(), Versions.wildcard(binding.routingKey()));
+                    channel.queueUnbind(consumer.queue(), binding.exchange(), binding.routingKey());
+                }),
                 work(channel -> {
                     if (!Await.until(BOUND_AGAIN, () -> isBound(consumer, binding))) {
                         throw new LocalException(

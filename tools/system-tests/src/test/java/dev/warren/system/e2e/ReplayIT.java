@@ -96,6 +96,8 @@ class ReplayIT {
         try (Connection connection = system.broker().administrator().newConnection("somebody");
                 Channel channel = connection.createChannel()) {
             channel.queueUnbind(PaymentService.DESCRIPTION.participant().queue(), "order.events", REQUESTED);
+            channel.queueUnbind(
+                    PaymentService.DESCRIPTION.participant().queue(), "order.events", "order.payment-requested.*");
             order = load.place();
             await().untilAsserted(() -> assertThat(status(order)).isEqualTo("CREDIT_RESERVED"));
             await().untilAsserted(() -> assertThat(replay(PaymentService.DESCRIPTION.participant(), true)

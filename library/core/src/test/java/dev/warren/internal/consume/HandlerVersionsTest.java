@@ -1,0 +1,75 @@
+package dev.warren.internal.consume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.consume.HandlerVersions.Subscription;
+import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.health.Peers;
+import dev.warren.internal.support.Participant;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A copy is skipped only if no release of its handler can have skipped or missed the other one. */
+class HandlerVersionsTest {
+
+    private static final String V1 = "order.placed.v1";
+    private static final String V2 = "order.placed.v2";
+    private static final Participant SHOP = new Participant("shop", "shop", Set.of(V1, V2));
+
+    private static Instant hour(int number) {
+        return Instant.parse("2027-01-01T00:00:00Z").plus(Duration.ofHours(number));
+    }
+
+    private static Subscription consumed(String type, int fromHour, int untilHour) {
+        return new Subscription("mail", type, hour(fromHour), hour(untilHour));
+    }
+
+    private static boolean getsAs(String kept, int sentAtHour, Subscription... history) {
+        var versions = new HandlerVersions(SHOP, new RouteTable(SHOP));
+        versions.update(Peers.NONE, List.of(history));
+        var message = new BasicProperties.Builder()
+                .timestamp(Date.from(hour(sentAtHour)))
+                .headers(Map.of(VersionsHeader.NAME, List.of(V1, V2)))
+                .build();
+        return versions.getsAs(new Recipient(SHOP, "mail"), kept, message);
+    }
+
+    @Test
+    void a_handler_that_began_with_the_older_version_always_gets_that() {
+        assertThat(getsAs(V1, 4, consumed(V1, 0, 9), consumed(V2, 5, 9))).isTrue();
+    }
+
+    @Test
+    void the_newer_version_counts_only_for_events_after_the_last_release_with_the_older() {
+        Subscription[] history = {consumed(V1, 0, 5), consumed(V2, 2, 9)};
+
+        assertThat(getsAs(V2, 5, history)).isFalse();
+        assertThat(getsAs(V2, 6, history)).isTrue();
+    }
+
+    @Test
+    void an_upcast_that_was_added_later_counts_only_for_later_events() {
+        Subscription[] history = {consumed(V2, 0, 9), consumed(V1, 5, 9)};
+
+        assertThat(getsAs(V1, 5, history)).isFalse();
+        assertThat(getsAs(V1, 6, history)).isTrue();
+    }
+
+    @Test
+    void a_version_that_is_not_recorded_yet_or_has_just_come_back_does_not_count() {
+        assertThat(getsAs(V1, 8, consumed(V2, 0, 9))).isFalse();
+        assertThat(getsAs(V1, 8, consumed(V1, 0, 2), consumed(V2, 1, 9))).isFalse();
+    }
+
+    @Test
+    void the_history_of_another_handler_does_not_matter() {
+        assertThat(getsAs(V2, 5, new Subscription("", V1, hour(0), hour(9)), consumed(V2, 2, 9)))
+                .isTrue();
+    }
+}
