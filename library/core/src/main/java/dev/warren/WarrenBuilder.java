@@ -416,15 +416,15 @@ public final class WarrenBuilder {
      *
      * <p>{@link dev.warren.messaging.MessageMetadata#type()} is the version that was received.
      *
-     * <p>A service also binds the two versions after the newest that it consumes, so topic permissions must let it read
-     * them. Such an event waits a minute for a newer instance, and then becomes a dead letter. That does not happen if
-     * any handler of the service consumes the version, so give it to all handlers of the older one.
+     * <p>Each handler's queue is bound to all versions of its events, with a key such as {@code order.placed.*}, which
+     * topic permissions must let the service read. A version that the handler lacks waits a minute for a newer
+     * instance, and then becomes its dead letter. If an unnamed handler has its own threads for several versions, or a
+     * handler gets one version from a source, only the 20 versions before and after the newest are bound.
      *
-     * <p>A publisher can instead send both versions, with the same subject and in one transaction. A service that
-     * consumes only the older one then skips the newer, and separate handlers for the two are both called. If one
-     * handler would get both, the newer becomes a dead letter. To switch such a consumer, stop it when its queue and
-     * its retries are empty, unbind the old version,
-     * {@linkplain #handler(String, Class, Consumer) confirm the handler's removal}, and start the new release.
+     * <p>A publisher can also send both versions, with the same subject and in one transaction. A handler then skips the
+     * version that it lacks. With an upcast it gets the older one, and skips the newer. Separate handlers for the two
+     * are both called. Keep the upcast until the publisher stops sending the older version. If a release removes that
+     * version sooner, or adds it later, the copies from around that time become dead letters.
      *
      * @throws IllegalArgumentException if the old version already has an upcast, or the upcasts form a cycle
      */

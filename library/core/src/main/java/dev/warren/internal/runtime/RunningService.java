@@ -35,6 +35,7 @@ import dev.warren.internal.recovery.Subscriber;
 import dev.warren.internal.requests.HeartbeatRegistry;
 import dev.warren.internal.requests.RequestClient;
 import dev.warren.internal.support.Participant;
+import dev.warren.internal.support.Versions;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
 import dev.warren.messaging.recovery.Recovery;
@@ -122,11 +123,11 @@ public final class RunningService {
                 clock,
                 declarer);
         // A second database must not change the bindings of the first.
-        bindings.keepBound(type -> !mayConsume()
+        bindings.keepBound(key -> !mayConsume()
                 || instances
                         .peers()
                         .otherHandlers(Declared.Kind.HANDLER)
-                        .anyMatch(it -> it.name().isEmpty() && it.type().equals(type)));
+                        .anyMatch(it -> it.name().isEmpty() && Versions.matches(key, it.type())));
         journalBindings = new JournalBindings(participant, contract, bindings.management());
         bindings.alsoCheck(connection -> {
             if (hasJournal && declaration.filter(Declaration::maintainsBindings).isEmpty()) {
