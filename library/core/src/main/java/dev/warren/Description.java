@@ -6,6 +6,7 @@ import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.Contract;
 import dev.warren.internal.codec.EventTypes;
 import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.consume.ErasedDeliveries;
 import dev.warren.internal.consume.Limits;
 import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.declarations.EventWriter;
@@ -114,7 +115,7 @@ final class Description {
 
     DeclaredEvents declaredEvents() {
         return new DeclaredEvents(
-                name, Set.copyOf(published), Set.copyOf(consumed), erasingEvent, requests(), catchesUp);
+                name, Set.copyOf(published), Set.copyOf(consumed), erasingEvent, aboutErased, requests(), catchesUp);
     }
 
     /** The hosting stands for the declared classes from now on, because they have no {@link Event} annotation. */
@@ -341,14 +342,26 @@ final class Description {
         return definitions;
     }
 
-    /** Makes a handler of the erasing event erase its subject first, in the same transaction. */
+    /**
+     * Makes a handler of the erasing event erase its subject first, in the same transaction. Other handlers do not get
+     * the events that an erasure has overtaken.
+     */
     private HandlerDefinition erasing(HandlerDefinition handler, Schema schema) {
         Privacy privacy = privacy();
-        if (!privacy.endsWith(handler.type()) || !handler.execution().transactional()) {
+        boolean erases = privacy.endsWith(handler.type()) && handler.execution().transactional();
+        // A decider's commands have no header that marks them as a saga's.
+        boolean isErasable = privacy.mayErase(handler.type())
+                && !names(sagas.publishedByDeciders.stream()).contains(handler.type());
+        if (!erases && !isErasable) {
             return handler;
         }
         Events events = events();
         var body = new HandlerDefinition.Body() {
+            @Override
+            public ErasedDeliveries erased() {
+                return new ErasedDeliveries(privacy);
+            }
+
             @Override
             public void call(Invocation call) throws Exception {
                 skip(call);
@@ -357,6 +370,9 @@ final class Description {
 
             @Override
             public void skip(Invocation call) throws Exception {
+                if (!erases) {
+                    return;
+                }
                 Instant now = Instant.now();
                 Instant publishedAt = Objects.requireNonNullElse(call.message().time(), now);
                 var subjects = new HashMap<UUID, Instant>();

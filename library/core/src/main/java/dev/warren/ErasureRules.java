@@ -3,11 +3,15 @@ package dev.warren;
 import dev.warren.internal.declarations.ErasureScope;
 import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.declarations.IdClasses;
+import dev.warren.internal.declarations.UuidFields;
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.saga.Programs;
 import dev.warren.internal.support.Privacy;
 import dev.warren.internal.support.Versions;
 import dev.warren.saga.SagaModel;
+import dev.warren.saga.Step;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,19 +39,50 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
                 .collect(Collectors.toSet());
         var sagas = new TreeSet<>(service.sagas.types.keySet());
         sagas.removeIf(it -> !listed.contains(service.sagas.types.get(it)));
-        boolean isUuid =
-                erasing.subjectProperty().filter(it -> it.type() == UUID.class).isPresent();
+        Set<String> unlisted = events().filter(it -> !listed.isEmpty() && !isListed(it))
+                .map(it -> Versions.unversioned(it.name()))
+                .collect(Collectors.toSet());
         boolean isComputed = erasing.subjectProperty()
                 .filter(it -> !it.type().isAssignableFrom(UUID.class))
                 .isEmpty();
-        ErasureScope.Reach reach = isUuid || (listed.isEmpty() && isUnique(erasing))
-                ? ErasureScope.Reach.EVERYTHING
+        ErasureScope.Reach reach = isUnique(erasing)
+                ? ErasureScope.Reach.UNIQUE
                 : isComputed || listed.isEmpty() ? ErasureScope.Reach.LISTED_OR_UUID : ErasureScope.Reach.LISTED;
         var holders = Stream.concat(
                 events().filter(this::isListed).<Class<?>>map(EventDefinition::type),
                 service.sagas.types.values().stream());
         return new ErasureScope(
-                types, sagas, namingPerson(), reach, service.codec, service.events(), IdClasses.in(holders.toList()));
+                types,
+                unlisted,
+                sagas,
+                namingPerson(),
+                sagaEvents(),
+                reach,
+                service.codec,
+                service.events(),
+                IdClasses.in(holders.toList()));
+    }
+
+    private Map<String, ErasureScope.SagaEvents> sagaEvents() {
+        var byHandler = new HashMap<String, ErasureScope.SagaEvents>();
+        for (SagaModel<?> saga : service.sagas.models.values()) {
+            var continuing = new HashSet<Class<?>>(saga.cancellations());
+            continuing.addAll(saga.updates().keySet());
+            for (Step<?> step : saga.steps()) {
+                step.replies().forEach(continuing::add);
+            }
+            byHandler.put(
+                    Programs.handlerName(saga.name()),
+                    new ErasureScope.SagaEvents(names(saga.starts().keySet()), names(continuing)));
+        }
+        return byHandler;
+    }
+
+    /** Includes the versions that are upcast to these classes. */
+    private Set<String> names(Set<Class<?>> classes) {
+        return events().filter(it -> classes.contains(service.upcast(it.type())))
+                .map(EventDefinition::name)
+                .collect(Collectors.toSet());
     }
 
     private Map<String, SagaModel<?>> namingPerson() {
@@ -85,9 +120,49 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         }
         events().filter(this::erases).forEach(it -> it.requireClearSubject("erases"));
         events().filter(this::isListed).forEach(it -> it.requireClearSubject("is erased by"));
-        if (!listed.isEmpty() || isUnique(erasing)) {
-            return;
+        if (listed.isEmpty() && !isUnique(erasing)) {
+            requireUniqueSubjects();
         }
+        if (listed.isEmpty() && mayHaveUuid(erasing)) {
+            requireNoOtherUuids();
+        }
+    }
+
+    /** A text may hold one too. */
+    private static boolean mayHaveUuid(EventDefinition event) {
+        Class<?> type = event.subjectProperty()
+                .<Class<?>>map(Subjects.Property::type)
+                .orElse(Object.class);
+        Class<?> value = Subjects.wrapped(type).orElse(type);
+        return !value.isPrimitive() && !Number.class.isAssignableFrom(value);
+    }
+
+    /** Such a field may name the person in the person's own event, or in one that is owed to somebody else. */
+    private void requireNoOtherUuids() {
+        var fields = new TreeSet<String>();
+        var classes = new TreeSet<String>();
+        for (EventDefinition event : events().filter(it -> !erases(it)).toList()) {
+            Class<?> type = event.type();
+            String subject = isUnique(event) ? event.subjectProperty().orElseThrow().name() : "";
+            UuidFields.of(type, service.genericTypes.getOrDefault(type, type)).stream()
+                    .filter(it -> !it.equals(subject))
+                    .forEach(it -> fields.add(type.getSimpleName() + "." + it));
+            classes.add(service.upcast(type).getSimpleName() + ".class");
+        }
+        if (!fields.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("An erasure cannot tell whose event it is if a class has a UUID besides its subject, as in %s. Write"
+                                    + " erasesSubjectOn(%s.class, %s), and keep only the events that must be deleted"
+                                    + " wherever they have the person's UUID. The others are never deleted. If there"
+                                    + " are none, write erasesSubjectOn(%2$s.class, %2$s.class)")
+                            .formatted(
+                                    String.join(", ", fields),
+                                    erasing.type().getSimpleName(),
+                                    String.join(", ", classes)));
+        }
+    }
+
+    private void requireUniqueSubjects() {
         var unclear = new TreeSet<String>();
         events().filter(it -> !isUnique(it) && !erases(it))
                 .forEach(it -> unclear.add(it.type().getSimpleName() + ".class"));

@@ -79,8 +79,7 @@ class ErasedIdTypesIT {
                 send(crm, consumer, new Registered(ANN, "ann@example.org"));
             }
 
-            // For the type UUID, the list does not limit the erasure.
-            assertThat(workshop.awaitDeadLetters(erasing == Erased.class ? 1 : 2))
+            assertThat(workshop.awaitDeadLetters(2))
                     .noneMatch(it -> new String(it.body(), UTF_8).contains("ann@"))
                     .anyMatch(it -> new String(it.body(), UTF_8).contains("bob@"));
             assertThat(workshop.texts("select key from warren_sagas where not erased"))

@@ -9,6 +9,7 @@ import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaDefinition;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -121,6 +122,57 @@ class ErasureRulesTest {
                 .hasMessageContaining("erasesSubjectOn(CardClosed.class, BookLost.class, ");
         assertThatThrownBy(library.erasesSubjectOn(CardClosed.class, Loan.class)::start)
                 .hasMessageContaining("Loan is passed to erasesSubjectOn");
+    }
+
+    private static final UUID ANN = UUID.fromString("0198c5a4-7b1e-7c3d-9a52-6f0e8d2b4c17");
+    private static final UUID BOB = UUID.fromString("0198c5a4-7b1e-7c3d-9a52-6f0e8d2b4c18");
+
+    @Event("library.member-left.v1")
+    record MemberLeft(UUID member, UUID clerk) {}
+
+    record MemberId(UUID value) {}
+
+    @Event("library.member-joined.v1")
+    record MemberJoined(MemberId member, String name) {}
+
+    @Event("library.royalty-due.v1")
+    record RoyaltyDue(UUID author, List<MemberId> readers) {}
+
+    @Event("library.reviewed.v1")
+    record Reviewed(UUID member, String text) {}
+
+    @Test
+    void a_uuid_besides_the_subject_is_refused_without_a_list() {
+        library.publishes(MemberLeft.class, MemberJoined.class, RoyaltyDue.class)
+                .erasesSubjectOn(MemberLeft.class);
+
+        assertThatThrownBy(library::start)
+                .hasMessageContaining("as in RoyaltyDue.readers. Write erasesSubjectOn(MemberLeft.class, ");
+    }
+
+    @Test
+    void a_list_decides_for_a_uuid_too() {
+        library.publishes(MemberLeft.class, RoyaltyDue.class, Reviewed.class)
+                .erasesSubjectOn(MemberLeft.class, Reviewed.class);
+
+        assertThat(erasesAnn("library.reviewed.v1", BOB, ANN)).isTrue();
+        assertThat(erasesAnn("library.royalty-due.v1", ANN, "")).isFalse();
+        assertThat(erasesAnn("library.unknown.v1", ANN, "")).isTrue();
+        assertThat(erasesAnn("library.unknown.v1", BOB, ANN)).isFalse();
+    }
+
+    @Test
+    void without_a_list_the_event_of_another_stays_although_its_text_names_the_person() {
+        library.publishes(MemberLeft.class, Reviewed.class).erasesSubjectOn(MemberLeft.class);
+
+        assertThat(erasesAnn("library.reviewed.v1", ANN, BOB)).isTrue();
+        assertThat(erasesAnn("library.reviewed.v1", BOB, ANN)).isFalse();
+    }
+
+    private boolean erasesAnn(String type, UUID member, Object text) {
+        byte[] body =
+                "{\"member\":\"%s\",\"text\":\"%s\"}".formatted(member, text).getBytes(UTF_8);
+        return scope().includesMessage(ANN, type, WireProperties.write(new BasicProperties()), body);
     }
 
     private Privacy.Scope scope() {

@@ -146,7 +146,7 @@ class HandlerOptionsIT {
     }
 
     @Test
-    void erasing_a_person_deletes_a_dead_letter_whose_stack_trace_alone_names_them() throws Exception {
+    void erasing_a_person_keeps_the_dead_letter_of_another_without_the_stack_trace_that_names_them() throws Exception {
         UUID person = UUID.randomUUID();
         workshop.start(workshop.service().retries(Job.class, Retries.NONE).on(Job.class, (job, transaction) -> {
             throw new IllegalStateException("Not sent", new IOException("No mailbox for user " + person));
@@ -162,7 +162,9 @@ class HandlerOptionsIT {
             return person;
         });
 
-        assertThat(workshop.texts("select id from dead_letters")).isEmpty();
+        DeadLetter kept = workshop.awaitDeadLetters(1).getFirst();
+        assertThat(kept.body()).isEqualTo(letter.body());
+        assertThat(kept.stackTrace().orElseThrow()).startsWith("Erased").doesNotContain(person.toString());
     }
 
     @Test

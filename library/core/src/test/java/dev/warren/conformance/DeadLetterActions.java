@@ -137,6 +137,12 @@ final class DeadLetterActions {
                     service().discard(letter.id(), "undeliverable", Operator.NAME);
                 }
             }
+            if (it.actions().has(ERASURE) && it.actions().has(DISCARD) && features.acts(ORDERED)) {
+                // The erasure would otherwise race with the event that the discard has released.
+                expectations.none(it.first());
+                expectations.handled(List.of(it.second()));
+                expectations.check("after discarding, before erasing");
+            }
             if (it.actions().has(ERASURE)) {
                 new ParcelWorkload(features, system, operator)
                         .publish(

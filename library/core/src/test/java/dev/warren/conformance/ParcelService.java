@@ -126,7 +126,12 @@ final class ParcelService {
             service.on(Counted.class, (it, tx) -> Shop.record(tx, it.id(), it.effect()));
         }
         if (features.has(ERASURE)) {
-            service.erasesSubjectOn(Erased.class).consumes(Erased.class);
+            service.consumes(Erased.class);
+            if (features.has(STORED_DECIDER)) {
+                service.erasesSubjectOn(Erased.class, Parcel.class, Counted.class);
+            } else {
+                service.erasesSubjectOn(Erased.class, Parcel.class);
+            }
             if (!features.has(DECIDER)) {
                 service.on(Erased.class, (it, tx) -> {});
             }

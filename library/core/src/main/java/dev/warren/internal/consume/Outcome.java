@@ -19,6 +19,8 @@ public sealed interface Outcome {
         DUPLICATE,
         /** Stored until its predecessor is handled. */
         HELD,
+        /** Recorded in the inbox without a call, because its person was erased while it waited. */
+        ERASED,
         REPLAY_IGNORED
     }
 

@@ -112,6 +112,7 @@ public final class Settlement {
                 event.span().setAttribute(OUTCOME, "duplicate");
             }
             case REPLAY_IGNORED -> meters.replaysLeftAlone.increment();
+            case ERASED -> event.span().setAttribute(OUTCOME, "erased");
             case HELD -> {}
         }
         event.span().end();

@@ -3,6 +3,7 @@ package dev.warren.internal.decider;
 import dev.warren.internal.connections.Failures;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.consume.CrashCounters;
+import dev.warren.internal.consume.ErasedDeliveries;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.EventMessages;
@@ -10,12 +11,14 @@ import dev.warren.internal.events.Machine;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.publish.Outgoing;
 import dev.warren.internal.support.FailPoint;
+import dev.warren.internal.support.Privacy;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,12 +92,20 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
         var loaded = inputs.isEmpty() ? Map.<K, S>of() : states.load(transaction, inputs);
         var fold = new Fold<>(service.decider(), messages, loaded, now);
         var undecided = withoutDuplicates(batch, fresh.get(), fold::addDuplicate);
+        Map<UUID, IncomingEvent> overtaken = overtakenStarts(transaction, undecided);
+        fold.overtaken.addAll(overtaken.keySet());
         if (undecided.stream().anyMatch(OrderedBatch::isOrdered)) {
             new OrderedBatch<>(transaction, fold, now).addAll(service.participant(), undecided);
         } else {
             undecided.forEach(fold::add);
         }
         due.forEach(fold::add);
+        for (IncomingEvent start : overtaken.values()) {
+            // One that is held is checked again when its turn has come.
+            if (fold.isHandled(start.inboxId())) {
+                new ErasedDeliveries(service.contract().privacy()).audit(transaction, start, now);
+            }
+        }
         database.inbox().remove(transaction, fold.unhandled);
         if (!fold.changes().isEmpty()) {
             states.save(transaction, fold.changes());
@@ -109,6 +120,27 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             FailPoint.BEFORE_DEADLINE_COMMIT.reached();
         }
         return fold;
+    }
+
+    /** Returns the events that would start a saga for an erased person, by inbox id. Any other may be a reply. */
+    private Map<UUID, IncomingEvent> overtakenStarts(Connection transaction, List<BatchInput<I, S>> items)
+            throws SQLException {
+        Privacy privacy = service.contract().privacy();
+        if (privacy.erasedBy().isEmpty()) {
+            return Map.of();
+        }
+        var starts = new HashMap<UUID, IncomingEvent>();
+        for (var item : items) {
+            if (item instanceof BatchInput.Event<I, S> event) {
+                String handler = event.incoming().route().recipient().name();
+                if (handler != null
+                        && privacy.scope().startsSaga(handler, event.received().type())
+                        && new ErasedDeliveries(privacy).includes(transaction, event.incoming())) {
+                    starts.put(event.inboxId(), event.incoming());
+                }
+            }
+        }
+        return starts;
     }
 
     private List<UUID> inboxIds(List<BatchInput<I, S>> batch) {

@@ -97,6 +97,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     /** Whose personal data ends with the published and consumed events. */
     final Map<UUID, Instant> erased = new HashMap<>();
 
+    /** The inbox ids of the events that an erasure has overtaken. They count as handled, without a decision. */
+    final Set<UUID> overtaken = new HashSet<>();
+
     private @Nullable List<Change<S>> changes;
 
     Fold(Decider<K, S, I, F> decider, EventMessages<?> messages, Map<K, S> loaded, Instant now) {
@@ -126,6 +129,10 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     void add(BatchInput<I, S> item) {
         if (item instanceof BatchInput.Event<I, S> event && handled.contains(event.inboxId())) {
             addDuplicate(event.incoming());
+            return;
+        }
+        if (!overtaken.isEmpty() && item instanceof BatchInput.Event<I, S> start && overtaken.contains(start.inboxId())) {
+            settle(item, Outcome.Done.ERASED);
             return;
         }
         try {
@@ -256,7 +263,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     private void settle(BatchInput<I, S> item, Outcome outcome) {
         if (item instanceof BatchInput.Event<I, S> event) {
             settlements.add(Map.entry(event.incoming(), outcome));
-            if (outcome == Outcome.Done.HANDLED) {
+            if (outcome == Outcome.Done.HANDLED || outcome == Outcome.Done.ERASED) {
                 handled.add(event.inboxId());
                 unhandled.remove(event.inboxId());
             } else {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.warren.internal.codec.CheckedCodec;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.events.EventMessages;
+import dev.warren.internal.events.StoredMessage;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
@@ -14,6 +15,7 @@ import dev.warren.saga.SagaModel;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,31 +23,43 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tells a person from other things with the same id, such as customer 42 from order 42.
+ * Tells a person's events and sagas from those that share the id or only mention it, such as customer 42 from order 42.
  *
- * @param types the events whose subject is a person, without their versions
+ * @param types the listed events, without their versions
+ * @param unlisted the service's other events, without their versions; empty if there is no list
  * @param sagas those whose key is a person
  * @param namingPerson the sagas that use {@code erasedWith}
+ * @param sagaEvents by the name of each saga's handler
  */
 public record ErasureScope(
         Set<String> types,
+        Set<String> unlisted,
         Set<String> sagas,
         Map<String, SagaModel<?>> namingPerson,
+        Map<String, SagaEvents> sagaEvents,
         Reach reach,
         CheckedCodec codec,
         Events events,
         IdClasses idClasses)
         implements Privacy.Scope {
 
-    /** What is about the person if it has the person's id. */
+    /** Whether the person's id identifies the person where no list says so. */
     public enum Reach {
-        EVERYTHING,
-        /** What is listed, and any message if the id turns out to be a UUID. */
+        /** The id is a UUID, which nothing else has. */
+        UNIQUE,
+        /** The id may turn out to be a UUID. */
         LISTED_OR_UUID,
         LISTED
     }
+
+    /** The types that start a saga, and those that it receives for an instance that exists. */
+    public record SagaEvents(Set<String> starting, Set<String> continuing) {}
+
+    private static final Logger log = LoggerFactory.getLogger(ErasureScope.class);
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -81,12 +95,19 @@ public record ErasureScope(
 
     @Override
     public Optional<UUID> person(@Nullable String type, byte[] properties, byte[] body) {
-        if (type == null || !types.contains(Versions.unversioned(type))) {
+        return isListed(type) ? readSubject(type, StoredMessage.of(properties, body)) : Optional.empty();
+    }
+
+    private boolean isListed(@Nullable String type) {
+        return type != null && types.contains(Versions.unversioned(type));
+    }
+
+    private Optional<UUID> readSubject(@Nullable String type, StoredMessage message) {
+        if (type == null) {
             return Optional.empty();
         }
         try {
-            Object event =
-                    codec.read(json(properties, body), events.definition(type).type());
+            Object event = codec.read(message.data(), events.definition(type).type());
             return Optional.ofNullable(Subjects.unwrapped(subject(event))).map(Subjects::id);
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError | AssertionError unreadable) {
             return Optional.empty();
@@ -94,16 +115,59 @@ public record ErasureScope(
     }
 
     @Override
+    public boolean mayInclude(String type) {
+        return isListed(type) || (reach != Reach.LISTED && !unlisted.contains(Versions.unversioned(type)));
+    }
+
+    @Override
     public boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
-        return reach == Reach.EVERYTHING
-                || (reach == Reach.LISTED_OR_UUID && !Subjects.isDerived(person))
-                || (type != null && types.contains(Versions.unversioned(type)));
+        if (isListed(type)) {
+            return true;
+        }
+        boolean isUnique = reach == Reach.UNIQUE || (reach == Reach.LISTED_OR_UUID && !Subjects.isDerived(person));
+        if (!isUnique || (type != null && !mayInclude(type))) {
+            return false;
+        }
+        // There is no list, or the service has no class for the type.
+        var message = StoredMessage.of(properties, body);
+        if (hasSubject(person, type, message) || namesNoOther(person, message)) {
+            return true;
+        }
+        log.warn(
+                "Message {} {} contains the UUID of an erased person, but is kept because it may be about somebody"
+                        + " else. If such events must be erased, pass their class to erasesSubjectOn(…)",
+                type,
+                message.properties().getMessageId());
+        return false;
+    }
+
+    private boolean hasSubject(UUID person, @Nullable String type, StoredMessage message) {
+        var subjects = new HashSet<UUID>(message.subjects());
+        readSubject(type, message).ifPresent(subjects::add);
+        return subjects.contains(person) || subjects.contains(Subjects.id(person.toString()));
+    }
+
+    private static boolean namesNoOther(UUID person, StoredMessage message) {
+        return message.idsInData().equals(Set.of(person))
+                && message.subjects().stream().allMatch(Subjects::isDerived);
+    }
+
+    @Override
+    public boolean continuesSaga(String handler, String type) {
+        SagaEvents saga = sagaEvents.get(handler);
+        return saga != null && saga.continuing().contains(type);
+    }
+
+    @Override
+    public boolean startsSaga(String handler, String type) {
+        SagaEvents saga = sagaEvents.get(handler);
+        return saga != null && saga.starting().contains(type) && !continuesSaga(handler, type);
     }
 
     /** Unlike a login or an address, a number or a UUID is not given out twice. */
     @Override
     public boolean isOfNewOwner(UUID person, Instant erasedAt, byte[] properties, byte[] body) {
-        return reach != Reach.EVERYTHING
+        return reach != Reach.UNIQUE
                 && Subjects.isDerived(person)
                 && publishedAt(properties, body).isAfter(erasedAt)
                 && !hasForm(NUMBER, person, properties, body)
@@ -138,7 +202,7 @@ public record ErasureScope(
 
     @Override
     public boolean includesSaga(UUID person, String saga, String key, @Nullable String data) {
-        if (reach == Reach.EVERYTHING || !Subjects.id(key).equals(person) || sagas.contains(saga)) {
+        if (reach == Reach.UNIQUE || !Subjects.id(key).equals(person) || sagas.contains(saga)) {
             return true;
         }
         SagaModel<?> model = namingPerson.get(saga);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,16 +28,17 @@ public record ErasedLetters(Privacy privacy) {
 
     private static final String NEXT_IDS = "select id from /*warren.*/dead_letters where id > ? order by id limit ?";
 
-    /** A body is read only for an id that was derived from a text (UUID version 3). The query finds any other. */
+    /** Finds the candidates. An id that was derived from a text (UUID version 3) need not occur in its message. */
     private static final String LETTERS = """
-        select id, type, handler, message_id, properties, case when ? then body else '' end as body
+        select id, type, handler, message_id, properties, body, status in ('PARKED', 'REDRIVEN') as is_open
         from %s
         where id between ? and ? and coalesce(type, '') <> all(?::text[])
           and (position(? in body) > 0 or position(? in body) > 0
                or position(? in properties) > 0 or position(? in properties) > 0 or type = any(?::text[]))""";
 
     private static final String ORIGINALS = """
-        (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body
+        (select id, original_type as type, handler, message_id, original_properties as properties, original_body as body,
+                'HANDLED' as status
          from /*warren.*/dead_letters where original_body is not null) as originals""";
 
     /** For a dead letter that an edit has turned into the message of another person. Its reason may quote the original. */
@@ -67,7 +69,8 @@ public record ErasedLetters(Privacy privacy) {
         select id, subject, published_at, position from /*warren.*/warren_erasures
         where erased_by between ? and ? order by erased_by, id""";
 
-    private record Letter(UUID id, String handler, String messageId, boolean isOrdered) {}
+    /** @param isErased false if it must stay, and only its failure names the person */
+    private record Letter(UUID id, String handler, String messageId, boolean isOrdered, boolean isErased) {}
 
     private record Search(long id, UUID subject, Instant publishedAt, UUID position) {}
 
@@ -156,7 +159,6 @@ public record ErasedLetters(Privacy privacy) {
                         LETTERS.formatted(table),
                         ROWS_AT_ONCE,
                         row -> letter(search, row),
-                        Subjects.isDerived(search.subject()),
                         first,
                         last,
                         new Sql.Values("text", privacy.impersonal().toArray()),
@@ -172,11 +174,20 @@ public record ErasedLetters(Privacy privacy) {
 
     private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
             throws SQLException {
-        List<Letter> originals = find(transaction, ORIGINALS, search, first, last);
+        List<Letter> originals = find(transaction, ORIGINALS, search, first, last).stream()
+                .filter(Letter::isErased)
+                .toList();
         if (!originals.isEmpty()) {
             Sql.update(transaction, FORGET_ORIGINALS, Sql.array("uuid", originals, Letter::id));
         }
-        List<Letter> letters = find(transaction, "/*warren.*/dead_letters", search, first, last);
+        var letters = new ArrayList<Letter>();
+        for (Letter letter : find(transaction, "/*warren.*/dead_letters", search, first, last)) {
+            if (letter.isErased()) {
+                letters.add(letter);
+            } else {
+                ErasedFailures.clear(transaction, letter.id(), search.subject());
+            }
+        }
         if (!letters.isEmpty()) {
             Sql.update(
                     transaction,
@@ -195,10 +206,16 @@ public record ErasedLetters(Privacy privacy) {
 
     private Optional<Letter> letter(Search search, Row row) throws SQLException {
         byte[] properties = row.bytes("properties");
-        return new Erasures(privacy)
-                        .finds(search.subject(), search.publishedAt(), row.text("type"), properties, row.bytes("body"))
-                ? Optional.of(new Letter(
-                        row.id("id"), row.text("handler"), row.text("message_id"), ErasedEvents.isOrdered(properties)))
-                : Optional.empty();
+        byte[] body = row.bytes("body");
+        String type = row.text("type");
+        String messageId = row.text("message_id");
+        var erasures = new Erasures(privacy);
+        boolean isErased = erasures.finds(search.subject(), search.publishedAt(), type, properties, body)
+                && !(row.flag("is_open") && erasures.sparesDeadLetter(messageId, type, properties, body));
+        if (!isErased && ErasedFailures.naming(search.subject(), properties).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Letter(row.id("id"), row.text("handler"), messageId, ErasedEvents.isOrdered(properties), isErased));
     }
 }

@@ -2,15 +2,8 @@ package dev.warren.internal.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -85,24 +78,12 @@ record ErasedWaitingEvents(Erasures erasures) {
 
     private Optional<Found> ofPerson(Row row, UUID person, Instant publishedAt) throws SQLException {
         byte[] stored = row.bytes("properties");
-        BasicProperties properties = decode(stored);
-        String type = String.valueOf(properties.getType());
-        Privacy privacy = erasures.privacy();
-        return !privacy.isImpersonal(type)
-                        && !privacy.endsWith(type)
-                        && erasures.finds(person, publishedAt, type, stored, row.bytes("body"))
-                ? Optional.of(new Found(row.text("id"), properties.getMessageId()))
+        var message = StoredMessage.of(stored, row.bytes("body"));
+        String type = String.valueOf(message.properties().getType());
+        return erasures.privacy().mayErase(type)
+                        && !erasures.isForSaga(type, message)
+                        && erasures.finds(person, publishedAt, type, stored, message.body())
+                ? Optional.of(new Found(row.text("id"), message.properties().getMessageId()))
                 : Optional.empty();
-    }
-
-    /** As {@code WireProperties} does, whose package uses this one. A content header begins with ten other bytes. */
-    private static BasicProperties decode(byte[] properties) {
-        byte[] header =
-                ByteBuffer.allocate(10 + properties.length).put(10, properties).array();
-        try {
-            return new BasicProperties(new DataInputStream(new ByteArrayInputStream(header)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

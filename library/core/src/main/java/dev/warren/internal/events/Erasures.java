@@ -5,10 +5,10 @@ import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.codec.Encodings;
 import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Sql;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -16,25 +16,38 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Erases persons. Their dead letters and their delayed and held events are deleted, and later dead letters are not
- * stored; an audit row remains for each. A message that cannot be read may have lost its subject, so the person's id
- * counts anywhere in it, within the {@link Privacy.Scope}. Stateless; the caller owns the transaction.
+ * Erases persons. Their dead letters and their delayed and held events are deleted, later dead letters are not stored,
+ * and earlier events reach no handler; an audit row remains for each. The person's id counts as a message's subject and
+ * anywhere in its data, within the {@link Privacy.Scope}. Stateless; the caller owns the transaction.
  */
 public record Erasures(Privacy privacy) {
 
-    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Logger log = LoggerFactory.getLogger(Erasures.class);
 
-    /** Kept for good: a message that comes back months later must find it. */
+    /**
+     * Kept for good: a message that comes back months later must find it. What this transaction has already published,
+     * such as a farewell, must still be handled. Its rows are new and have never been claimed.
+     */
     private static final String REMEMBER = """
-            insert into /*warren.*/erased_subjects (subject, erased_at) values (?, ?)
-            on conflict (subject) do update set erased_at = excluded.erased_at
+            insert into /*warren.*/erased_subjects (subject, erased_at, drops_before)
+            values (?, ?, least(?::timestamptz, (
+                select min(said_at) from /*warren.*/outbox
+                where claimed_at > now() - interval '1 minute' and claimed_at = said_at and age(xmin) <= 0)))
+            on conflict (subject) do update
+            set erased_at = excluded.erased_at,
+                drops_before = greatest(erased_subjects.drops_before, excluded.drops_before)
             where erased_subjects.erased_at < excluded.erased_at""";
+
+    private static final String CUTOFFS = """
+            select subject, erased_at, drops_before from /*warren.*/erased_subjects
+            where subject = any(?) and drops_before is not null""";
 
     private static final String ERASED =
             "select subject, erased_at from /*warren.*/erased_subjects where subject = any(?)";
@@ -42,6 +55,8 @@ public record Erasures(Privacy privacy) {
     private static final String NOT_KEPT = """
             insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             values (?, ?, 'ERASED', ?, ?)""";
+
+    private record Cutoff(UUID person, Instant erasedAt, Instant dropsBefore) {}
 
     /** From now on nothing that may hold personal data of the subjects is kept. */
     public void erase(Connection transaction, Collection<UUID> subjects, Instant now) throws SQLException {
@@ -58,8 +73,10 @@ public record Erasures(Privacy privacy) {
             Instant stated = subject.getValue();
             // The publisher's clock may be a little ahead, and all handlers of one erasure must get the same time.
             Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now.plusSeconds(60)) ? stated : now;
+            // A clean-up that this service publishes next has its own clock's time, in whole milliseconds.
+            Instant cutoff = (publishedAt.isBefore(now) ? publishedAt : now).truncatedTo(ChronoUnit.MILLIS);
             // A service can publish an erasure and handle it several times. What it published since then must stay.
-            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt) > 0) {
+            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt, cutoff) > 0) {
                 new ErasedWaitingEvents(this).erase(transaction, subject.getKey(), publishedAt, now);
             }
             new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);
@@ -89,10 +106,59 @@ public record Erasures(Privacy privacy) {
                 && !privacy.scope().isOfNewOwner(person, erasedAt, properties, body);
     }
 
-    /** Like {@link #covers}, for a message that contains the id or has one of the {@link #typesToRead}. */
+    /** Like {@link #covers}, for a message that may have the id only in another header, or not at all. */
     boolean finds(UUID person, Instant erasedAt, @Nullable String type, byte[] properties, byte[] body) {
-        return (!Subjects.isDerived(person) || persons(type, properties, body).contains(person))
-                && covers(person, erasedAt, type, properties, body);
+        return persons(type, properties, body).contains(person) && covers(person, erasedAt, type, properties, body);
+    }
+
+    /**
+     * Returns whether an event is about a person who has been erased since it was published.
+     *
+     * @param properties in AMQP's encoding
+     */
+    public boolean hasOvertaken(
+            Connection transaction, Instant publishedAt, String type, byte[] properties, byte[] body)
+            throws SQLException {
+        if (isForSaga(type, StoredMessage.of(properties, body))) {
+            return false;
+        }
+        Set<UUID> persons = persons(type, properties, body);
+        if (persons.isEmpty()) {
+            return false;
+        }
+        List<Cutoff> cutoffs = Sql.select(
+                transaction,
+                CUTOFFS,
+                row -> new Cutoff(row.id("subject"), row.time("erased_at"), row.time("drops_before")),
+                Sql.ids(persons));
+        return cutoffs.stream()
+                .anyMatch(it -> publishedAt.isBefore(it.dropsBefore())
+                        && covers(it.person(), it.erasedAt(), type, properties, body));
+    }
+
+    /**
+     * Returns whether a saga may depend on a message. The saga may run in another service, and a compensation is still
+     * owed after its saga has ended, so the state of the instance cannot decide that.
+     */
+    public boolean isForSaga(String handler, @Nullable String type, StoredMessage message) {
+        return message.isCommandOrReply() || (type != null && privacy.scope().continuesSaga(handler, type));
+    }
+
+    boolean isForSaga(@Nullable String type, StoredMessage message) {
+        return isForSaga(message.handler(), type, message);
+    }
+
+    /** Like {@link #isForSaga}, for the dead letter of an erased person, which an operator must then resolve. */
+    boolean sparesDeadLetter(String messageId, @Nullable String type, byte[] properties, byte[] body) {
+        boolean isSpared = isForSaga(type, StoredMessage.of(properties, body));
+        if (isSpared) {
+            log.warn(
+                    "The dead letter of {} {} is about an erased person, but is kept because a saga may depend on it."
+                            + " Redrive or discard it. Its retention, or another erasure of the person, then deletes it",
+                    type,
+                    messageId);
+        }
+        return isSpared;
     }
 
     /** A message can be about a person without containing the id, if that is the hash of a text. */
@@ -101,7 +167,9 @@ public record Erasures(Privacy privacy) {
     }
 
     private Set<UUID> persons(@Nullable String type, byte[] properties, byte[] body) {
-        Set<UUID> ids = ids(properties, body);
+        var message = StoredMessage.of(properties, body);
+        var ids = new HashSet<UUID>(message.subjects());
+        ids.addAll(message.idsInData());
         privacy.scope().person(type, properties, body).ifPresent(ids::add);
         return ids;
     }
@@ -139,12 +207,15 @@ public record Erasures(Privacy privacy) {
                 .noneMatch(it -> covers(it.getKey(), it.getValue(), type, properties, body))) {
             return false;
         }
+        if (sparesDeadLetter(messageId, type, properties, body)) {
+            return false;
+        }
         audit(transaction, messageId, now);
         return true;
     }
 
     /** Records the erasure of a message that is no dead letter. */
-    void audit(Connection transaction, String messageId, Instant now) throws SQLException {
+    public void audit(Connection transaction, String messageId, Instant now) throws SQLException {
         UUID letter = Generators.timeBasedEpochGenerator().generate();
         Sql.update(transaction, NOT_KEPT, letter, messageId, privacy.erasedBy().orElseThrow(), now);
     }
@@ -157,7 +228,7 @@ public record Erasures(Privacy privacy) {
     /** Converts a body to JSON if its encoding hides an id, as CBOR's strings in chunks do. */
     private static Delivery withPlainIds(Delivery delivery) {
         return Encodings.asJson(delivery.properties(), delivery.body())
-                .filter(json -> !ids(delivery.body()).containsAll(ids(json)))
+                .filter(json -> !StoredMessage.ids(delivery.body()).containsAll(StoredMessage.ids(json)))
                 .map(json -> new Delivery(
                         delivery.channel(),
                         delivery.envelope(),
@@ -167,35 +238,5 @@ public record Erasures(Privacy privacy) {
                                 .build(),
                         json))
                 .orElse(delivery);
-    }
-
-    private static Set<UUID> ids(byte[]... parts) {
-        var named = new HashSet<UUID>();
-        for (byte[] part : parts) {
-            // Its stream of results would copy the text.
-            for (var match = ID.matcher(new Latin1(part, 0, part.length)); match.find(); ) {
-                named.add(UUID.fromString(match.group()));
-            }
-        }
-        return named;
-    }
-
-    /** Every byte is a character here, so that nothing is lost in what is no text, and nothing is copied of what is large. */
-    private record Latin1(byte[] bytes, int from, int length) implements CharSequence {
-
-        @Override
-        public char charAt(int index) {
-            return (char) (bytes[from + index] & 0xff);
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return new Latin1(bytes, from + start, end - start);
-        }
-
-        @Override
-        public String toString() {
-            return new String(bytes, from, length, StandardCharsets.ISO_8859_1);
-        }
     }
 }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 /** Gives the dead letter of another publisher's CloudEvent the type and the UUID by which an erasure finds it. */
 public final class ForeignSubjects {
 
-    private static final String HEADER = "warren-subject-id";
+    static final String HEADER = "warren-subject-id";
 
     /** AMQP's limit for the property, in bytes. */
     private static final int LONGEST_TYPE = 255;

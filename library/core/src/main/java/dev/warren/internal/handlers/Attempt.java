@@ -200,6 +200,12 @@ final class Attempt {
             } else if (mayBeEarly && resequencer.hold(transaction, task.event().id(), task.delivery(), now)) {
                 outcomes.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
+            } else if (task.handler().body().erased().includes(transaction, task.incoming())) {
+                task.handler().body().erased().audit(transaction, task.incoming(), now);
+                outcomes.add(Optional.of(Outcome.Done.ERASED));
+                if (Predecessors.areNamed(task.delivery().properties())) {
+                    predecessors.add(task.event().id());
+                }
             } else {
                 // Warren's own statements have succeeded, so an outage is over.
                 environment.outages().stopWaiting();

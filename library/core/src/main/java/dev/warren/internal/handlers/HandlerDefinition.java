@@ -1,6 +1,7 @@
 package dev.warren.internal.handlers;
 
 import dev.warren.internal.amqp.BrokerNames;
+import dev.warren.internal.consume.ErasedDeliveries;
 import dev.warren.internal.consume.Limits;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.support.Participant;
@@ -39,6 +40,11 @@ public record HandlerDefinition(
 
         /** Does only what Warren adds to a call, for an event that counts as handled after a rollback. */
         default void skip(Invocation invocation) throws Exception {}
+
+        /** Returns the events for which it must not be called. */
+        default ErasedDeliveries erased() {
+            return ErasedDeliveries.NONE;
+        }
     }
 
     /**

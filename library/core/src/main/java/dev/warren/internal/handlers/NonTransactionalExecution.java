@@ -1,5 +1,6 @@
 package dev.warren.internal.handlers;
 
+import dev.warren.internal.consume.ErasedDeliveries;
 import dev.warren.internal.consume.Inbox;
 import dev.warren.internal.consume.Outages;
 import dev.warren.internal.consume.Outages.AbandonedException;
@@ -15,6 +16,7 @@ import dev.warren.internal.support.FailPoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Calls a handler between two short transactions: one that checks the inbox, and one that records the message there. */
@@ -26,6 +28,7 @@ record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker
         var resequencer = new Resequencer(environment.service(), task.handler().givenName());
         UUID id = task.event().id();
         boolean hasOrder = Predecessors.areNamed(task.delivery().properties());
+        ErasedDeliveries erased = task.handler().body().erased();
         Outcome.Done result = connections.transact(outages, task, transaction -> {
             if (new Inbox().containsAll(transaction, List.of(task.inboxId()))) {
                 return Outcome.Done.DUPLICATE;
@@ -33,15 +36,21 @@ record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker
             boolean held = hasOrder
                     && task.handler().ordered()
                     && resequencer.hold(transaction, id, task.delivery(), machine.now());
-            return held ? Outcome.Done.HELD : Outcome.Done.HANDLED;
+            if (held) {
+                return Outcome.Done.HELD;
+            }
+            return erased.includes(transaction, task.incoming()) ? Outcome.Done.ERASED : Outcome.Done.HANDLED;
         });
-        if (result != Outcome.Done.HANDLED) {
+        if (result == Outcome.Done.DUPLICATE || result == Outcome.Done.HELD) {
             executions.finish(task, result);
-        } else if (call(task, connections)) {
+        } else if (result == Outcome.Done.ERASED || call(task, connections)) {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             var released = connections.transact(outages, task, transaction -> {
                 Instant now = machine.now();
-                new Inbox().insert(transaction, List.of(task.inboxId()), now);
+                Set<UUID> inserted = new Inbox().insert(transaction, List.of(task.inboxId()), now);
+                if (result == Outcome.Done.ERASED && !inserted.isEmpty()) {
+                    erased.audit(transaction, task.incoming(), now);
+                }
                 return resequencer.releaseToOutbox(transaction, hasOrder ? List.of(id) : List.of(), now);
             });
             FailPoint.AFTER_HANDLERS_COMMIT.reached();

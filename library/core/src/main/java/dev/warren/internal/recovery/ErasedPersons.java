@@ -2,6 +2,7 @@ package dev.warren.internal.recovery;
 
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.events.Erasures;
+import dev.warren.internal.events.StoredMessage;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
 import java.sql.SQLException;
@@ -44,7 +45,13 @@ final class ErasedPersons {
     }
 
     boolean covers(Candidate event) {
-        return isErased(event, inDatabase) || isErased(event, inJournal);
+        return (isErased(event, inDatabase) || isErased(event, inJournal)) && !isForSaga(event);
+    }
+
+    private boolean isForSaga(Candidate event) {
+        Subscriber subscriber = event.subscriber();
+        var message = new StoredMessage(event.entry().properties(), event.entry().body());
+        return new Erasures(privacy).isForSaga(subscriber.handler(), subscriber.type(), message);
     }
 
     private boolean isErased(Candidate event, Map<UUID, Instant> erasures) {

@@ -1,5 +1,6 @@
 package dev.warren.internal.runtime;
 
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a service has declared on its builder, as classes. A {@link Hosting} gives them their names.
  *
  * @param erasing the event that erases its subject's personal data
+ * @param aboutErased the classes that are listed after it
  * @param requests the names of the requests that have a handler
  */
 public record DeclaredEvents(
@@ -14,5 +16,6 @@ public record DeclaredEvents(
         Set<Class<?>> published,
         Set<Class<?>> consumed,
         @Nullable Class<?> erasing,
+        List<Class<?>> aboutErased,
         Set<String> requests,
         boolean catchesUp) {}

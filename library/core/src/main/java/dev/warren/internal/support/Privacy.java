@@ -37,13 +37,32 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
             return Optional.empty();
         }
 
-        /** @param properties in AMQP's encoding */
+        /** Returns false if {@link #includesMessage} is false for every message of this type. */
+        default boolean mayInclude(String type) {
+            return true;
+        }
+
+        /**
+         * Decides about a message that has the person's id as its subject or in its data.
+         *
+         * @param properties in AMQP's encoding
+         */
         default boolean includesMessage(UUID person, @Nullable String type, byte[] properties, byte[] body) {
             return true;
         }
 
         /** Returns whether a message was published after the erasure, for an id that another person may have by then. */
         default boolean isOfNewOwner(UUID person, Instant erasedAt, byte[] properties, byte[] body) {
+            return false;
+        }
+
+        /** Returns whether the handler is a saga that takes this type as a reply, an update or a cancellation. */
+        default boolean continuesSaga(String handler, String type) {
+            return false;
+        }
+
+        /** Returns whether the handler is a saga that this type can only start. */
+        default boolean startsSaga(String handler, String type) {
             return false;
         }
 
@@ -73,6 +92,11 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
     /** Returns whether events of this type contain no personal data. */
     public boolean isImpersonal(String type) {
         return erasedBy.isEmpty() || impersonal.contains(type);
+    }
+
+    /** Returns whether an erasure can delete a waiting event of this type. */
+    public boolean mayErase(String type) {
+        return !isImpersonal(type) && !endsWith(type) && scope.mayInclude(type);
     }
 
     /** Returns whether this type is a version of the erasure event. */

@@ -3,7 +3,9 @@ package dev.warren.internal.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.jdbc.RuntimeTables;
+import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -37,9 +40,10 @@ class ErasuresIT {
     private final RuntimeTables tables = new RuntimeTables();
 
     @Test
-    void dead_letters_go_with_their_subject_wherever_it_is_named() throws SQLException {
+    void dead_letters_go_with_a_person_who_is_their_subject_or_in_their_body() throws SQLException {
         letter("in the body", "person.v1", "", "x" + ada);
-        letter("in the properties", "person.v1", "subject " + ada, "");
+        letter("in the properties", "person.v1", ada.toString(), "");
+        letter("by the person", "person.v1", Map.of("acting-user", ada.toString()), eve.toString());
         letter("of a type that nobody knows", null, "", ada + "x");
         letter("of somebody else", "person.v1", "", eve.toString());
         letter("of nobody", "person.v1", "", "");
@@ -48,12 +52,24 @@ class ErasuresIT {
         erase(ada);
 
         assertThat(tables.texts("select message_id from dead_letters"))
-                .containsExactlyInAnyOrder("of somebody else", "of nobody", "of an order");
+                .containsExactlyInAnyOrder("by the person", "of somebody else", "of nobody", "of an order");
         assertThat(tables.texts("select message_id || ' ' || action || ' ' || by_whom from dead_letter_audit"))
                 .containsExactlyInAnyOrder(
                         "in the body ERASED person.erased.v1",
                         "in the properties ERASED person.erased.v1",
                         "of a type that nobody knows ERASED person.erased.v1");
+    }
+
+    @Test
+    void the_command_of_a_saga_stays_until_it_is_resolved() throws SQLException {
+        Map<String, Object> command = Map.of(CommandKeys.OF_COMMAND, eve.toString());
+        letter("parked", "person.v1", command, ada.toString());
+        letter("discarded", "person.v1", command, ada.toString());
+        tables.run("update dead_letters set status = 'DISCARDED' where message_id = 'discarded'");
+
+        erase(ada);
+
+        assertThat(tables.texts("select message_id from dead_letters")).containsExactly("parked");
     }
 
     @Test
@@ -104,7 +120,7 @@ class ErasuresIT {
             await().until(() -> tables.texts(
                             "select 'waits' from pg_locks join pg_stat_activity using (pid) where not granted and datname = current_database()")
                     .contains("waits"));
-            letter(storing, "stored meanwhile", "person.v1", "", ada.toString());
+            letter(storing, "stored meanwhile", "person.v1", Map.of(), ada.toString());
             storing.commit();
             erasing.join();
         }
@@ -131,19 +147,26 @@ class ErasuresIT {
         }
     }
 
-    private void letter(String messageId, String type, String properties, String body) throws SQLException {
+    private void letter(String messageId, String type, String subject, String body) throws SQLException {
+        letter(messageId, type, Map.<String, Object>of("cloudEvents:subject", subject), body);
+    }
+
+    private void letter(String messageId, String type, Map<String, Object> headers, String body) throws SQLException {
         try (Connection connection = tables.database.getConnection()) {
-            letter(connection, messageId, type, properties, body);
+            letter(connection, messageId, type, headers, body);
         }
     }
 
-    private static void letter(Connection connection, String messageId, String type, String properties, String body)
+    private static void letter(
+            Connection connection, String messageId, String type, Map<String, Object> headers, String body)
             throws SQLException {
-        Sql.update(connection, LETTER, UUID.randomUUID(), messageId, body, type, bytes(properties), bytes(body));
+        byte[] properties = WireProperties.write(
+                new BasicProperties.Builder().headers(headers).build());
+        Sql.update(connection, LETTER, UUID.randomUUID(), messageId, body, type, properties, bytes(body));
     }
 
     private static byte[] bytes(String text) {
-        // Neither a header nor a body need be text from end to end.
+        // A body need not be text from end to end.
         return ("\u0000" + text + "\u00ff").getBytes(StandardCharsets.ISO_8859_1);
     }
 }
