@@ -44,7 +44,7 @@ public final class NotificationService {
             .consumes(OrderConfirmed.class, OrderCancelled.class, FreeOrderConfirmed.class, FreeOrderCancelled.class)
             .consumes(OrderShipped.class, ShipmentCorrected.class)
             .consumes(PaymentSettling.class, RefundSucceeded.class, RefundFailed.class, RefundCancelled.class)
-            .erasesSubjectOn(UserErased.class));
+            .erasesSubjectOn(UserErased.class, UserRegistered.class, UserUpdated.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(NotificationService.class, arguments);

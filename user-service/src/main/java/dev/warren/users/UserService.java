@@ -13,6 +13,8 @@ import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserEvent.UserErased;
+import dev.warren.events.UserEvent.UserRegistered;
+import dev.warren.events.UserEvent.UserUpdated;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.users.domain.Account;
@@ -33,7 +35,7 @@ public final class UserService {
     public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("user-service")
             .publishes(UserEvent.class)
             .consumes(OrderPlaced.class, OrderConfirmed.class, OrderCancelled.class)
-            .erasesSubjectOn(UserErased.class));
+            .erasesSubjectOn(UserErased.class, UserRegistered.class, UserUpdated.class));
 
     public static void main(String[] arguments) {
         Micronaut.run(UserService.class, arguments);

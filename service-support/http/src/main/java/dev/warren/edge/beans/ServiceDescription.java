@@ -24,7 +24,8 @@ import java.util.function.Supplier;
  * answer the catalogue's requests that have this prefix.
  *
  * <p>Declare all events here, because the start refuses events, handlers and recurring events that are added later.
- * Call {@code erasesSubjectOn(UserErased.class)} only if the service handles personal data. The service is a decider
+ * Call {@code erasesSubjectOn(UserErased.class, UserRegistered.class, UserUpdated.class)} only if the service handles
+ * personal data. The list names the catalogue's personal events, which also apply without it. The service is a decider
  * with its own table, and needs the bean {@code Saga} that {@link ServiceHost#configure} leads to. A decider that
  * publishes must keep the last sequence number in its state. {@code UserService} is a complete example.
  *
@@ -76,7 +77,22 @@ public final class ServiceDescription {
             throw new IllegalArgumentException("%s erases on %s, but only UserErased erases personal data in the shop"
                     .formatted(declared.service(), erasing.getSimpleName()));
         }
+        requirePersonalEvents(declared);
         contract = erasing == null ? ShopContract.IMPERSONAL : ShopContract.PERSONAL;
+    }
+
+    /** The catalogue decides what an erasure deletes, so any other list would be ignored. */
+    private static void requirePersonalEvents(DeclaredEvents declared) {
+        List<String> personal = Catalogue.types().stream()
+                .filter(EventType::personal)
+                .map(EventType::name)
+                .toList();
+        Set<String> listed = types(Set.copyOf(declared.aboutErased()));
+        if (!listed.isEmpty() && !listed.equals(Set.copyOf(personal))) {
+            throw new IllegalArgumentException(
+                    "%s lists %s in erasesSubjectOn(…), but the shop's personal events are %s. List their classes instead"
+                            .formatted(declared.service(), listed, personal));
+        }
     }
 
     private static String prefix(DeclaredEvents declared) {

@@ -57,5 +57,9 @@ class ServiceDescriptionTest {
                 .isThrownBy(
                         () -> new ServiceDescription(() -> Warren.service("a").erasesSubjectOn(UserUpdated.class)))
                 .withMessageContaining("only UserErased");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ServiceDescription(
+                        () -> Warren.service("a").erasesSubjectOn(UserErased.class, OrderPlaced.class)))
+                .withMessageContaining("[user.registered.v1, user.updated.v1]");
     }
 }
