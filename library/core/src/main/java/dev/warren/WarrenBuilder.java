@@ -435,12 +435,16 @@ public final class WarrenBuilder {
 
     /**
      * Makes an event erase its subject's personal data from Warren's tables, in the transaction that handles the event
-     * or that passes it to {@code publish}. Dead letters and earlier delayed and held events whose subject it is, or
-     * that contain its UUID, are deleted, and later dead letters are not stored. The journal cannot be erased; see
+     * or that passes it to {@code publish}. Dead letters and earlier delayed and held events about the person are
+     * deleted, later dead letters are not stored, and no handler gets an event that was published before the erasing
+     * transaction. That costs a query for each event that may be erased. The journal cannot be erased; see
      * {@link Event#journal()}.
      *
-     * <p>Customer 42 is not order 42. An id that is not a UUID therefore needs
-     * {@link #erasesSubjectOn(Class, Class...)}.
+     * <p>An event is about the person if that is its subject, or its only UUID. The start is refused if a class has
+     * a UUID besides its subject, or the person's id is not a UUID. Use {@link #erasesSubjectOn(Class, Class...)} then.
+     *
+     * <p>The commands, replies and compensations of a saga with steps are never dropped. Their dead letters stay, with
+     * a warning, until they are resolved and their retention ends. A decider gets every event.
      *
      * <p>The service must publish the event, or have a transactional handler, a saga or a decider for it. The
      * transaction searches the 200 oldest dead letters. The others follow in the background, also after a restart, and
@@ -459,8 +463,9 @@ public final class WarrenBuilder {
     }
 
     /**
-     * Like {@link #erasesSubjectOn(Class)}, for an id that other things can have too. An id that is not a UUID then
-     * erases only what is listed here, and the sagas that use {@code erasedWith}.
+     * Like {@link #erasesSubjectOn(Class)}, but never erases an event of a class that is not listed. A UUID erases
+     * a listed event that has it as its subject or anywhere in its body, and the sagas whose key it is. Any other id
+     * erases the listed events and sagas whose subject or key it is. Both erase the sagas that use {@code erasedWith}.
      *
      * <p>A {@code String} needs the list even if it holds a UUID, and so does a subject that a function computes. The
      * classes may hold the id as different types, such as a number, its text, or a class with one field.
@@ -469,7 +474,7 @@ public final class WarrenBuilder {
      * that is published after the erasure, until the next erasure. That includes what active sagas and waiting events
      * still publish about the erased person. A text that holds a number or a UUID stays erased.
      *
-     * @param aboutPerson the events whose subject is the person, and the data classes of the sagas whose key is; pass
+     * @param aboutPerson the events that belong to the person, and the data classes of the sagas whose key is; pass
      *     the erasing event itself if there are none
      */
     public WarrenBuilder erasesSubjectOn(Class<?> event, Class<?>... aboutPerson) {

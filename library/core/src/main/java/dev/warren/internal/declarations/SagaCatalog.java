@@ -31,6 +31,7 @@ public final class SagaCatalog {
             BiFunction<JsonCodec, Events, Program<?, ?, ?>> program) {}
 
     public final Set<String> removed = new HashSet<>();
+    public final Set<Class<?>> publishedByDeciders = new HashSet<>();
 
     /** The class of each saga's data or state, by the saga's name. */
     public final Map<String, Class<?>> types = new HashMap<>();
@@ -66,6 +67,7 @@ public final class SagaCatalog {
                                     + " .deadline(…) to its definition, with an input that requests the effect again")
                             .formatted(saga.name()));
         }
+        publishedByDeciders.addAll(saga.published());
         types.putIfAbsent(saga.name(), saga.type());
         add(
                 saga.name(),
