@@ -6,7 +6,7 @@ import dev.warren.internal.codec.KotlinTypes;
 import dev.warren.internal.codec.MessageBody;
 import dev.warren.internal.codec.MessageBody.Mapper;
 import dev.warren.internal.codec.MessageSource;
-import dev.warren.internal.codec.SubclassCheck;
+import dev.warren.internal.codec.PublishedValues;
 import dev.warren.internal.codec.Zeros;
 import java.io.IOException;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class EventWriter {
     private final boolean marksMapper;
     private final Consumer<Class<?>> onFirstWrite;
     private final Map<Class<?>, Map<String, Object>> sources = new ConcurrentHashMap<>();
-    private final Map<Class<?>, SubclassCheck> subclasses = new ConcurrentHashMap<>();
+    private final Map<Class<?>, PublishedValues> values = new ConcurrentHashMap<>();
 
     /**
      * @param plain the classes that go to an existing exchange
@@ -52,9 +52,8 @@ public final class EventWriter {
             byte[] json = ofFramework.isPresent() ? ofFramework.get() : codec.write(event);
             // The consumers of an existing exchange have classes of their own.
             if (!isPlain && !codec.isCustom()) {
-                subclasses
-                        .computeIfAbsent(type, it -> new SubclassCheck(codec, it))
-                        .requireSameClasses(event, json);
+                values.computeIfAbsent(type, it -> new PublishedValues(codec, it))
+                        .requireSameValues(event, json);
             }
             if (ofFramework.isPresent()) {
                 Mapper mapper = codec.usesSerde() ? Mapper.SERDE : Mapper.APPLICATION;
