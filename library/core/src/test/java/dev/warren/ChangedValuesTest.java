@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonFormat.Feature;
+import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -13,7 +17,9 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.OptBoolean;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,15 +43,19 @@ import dev.warren.messaging.requests.Formats;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,17 +156,18 @@ class ChangedValuesTest {
             'rate':0,'bean':{'serial':100000000000000010.0}          | "serial" of Bean would lose digits
             'rate':'12345678901234567.89'                            | "rate" of Many would lose digits
             'rate':0,'seats':2.5                                     | "seats" of Many would lose digits
-            'rate':0,'object':{'b':12345678901234567.89}             | "object" of Many would lose digits
             'rate':1e999                                             | "rate" of Many would lose digits
             'rate':9007199254740993                                  | "rate" of Many would lose digits
-            'rate':0,'extras':{'a':[{'b':12345678901234567.89}]}     | "extras" of Many would lose digits
-            'rate':0,'tree':{'b':12345678901234567.89}               | "tree" of Many would lose digits
             'rate':0,'method':{'fee':0.5,'kind':'card'}              | "fee" of Card would lose digits
-            'rate':0,'at':1700000000000                              | "at" of Many has milliseconds
-            'rate':0,'offset':'1700000000000'                        | "offset" of Many has milliseconds
-            'rate':0,'zoned':1700000000000                           | "zoned" of Many has milliseconds
+            'rate':0,'at':1700000000000                              | "at" of Many is a number in an unknown unit
+            'rate':0,'offset':'1700000000000'                        | "offset" of Many is a number in an unknown unit
+            'rate':0,'zoned':1700000000000                           | "zoned" of Many is a number in an unknown unit
             'rate':0,'day':'2027-01-01T00:30:00'                     | "day" of Many would lose its time
-            'rate':0,'number':12345678901234567.89                   | "number" of Many would lose digits
+            'rate':0,'offset':1700000000                             | "offset" of Many is a number in an unknown unit
+            'rate':0,'pause':90                                      | "pause" of Many is a number in an unknown unit
+            'rate':0,'day':20270304                                  | "day" of Many is a number in an unknown unit
+            'rate':0,'zoned':''                                      | "zoned" of Many is an empty string
+            'rate':0,'isPaid':2                                      | "isPaid" of Many is a number
             'rate':0,'level':200                                     | "level" of Many is above 127
             'rate':null                                              | "rate" of Many is null
             'rate':''                                                | "rate" of Many is null
@@ -187,11 +198,11 @@ class ChangedValuesTest {
             strings = {
                 "'rate':'19.99'",
                 "'rate':'-Infinity'",
-                "'rate':0,'at':1700000000.123456789,'offset':1700000000,'day':'2027-01-01T00:00:00.000Z','level':-56",
-                "'rate':0,'at':31556889864403199.999999999,'day':[2027,1,1],'number':19.99,'zoned':''",
+                "'rate':0,'at':1700000000.123456789,'offset':0.0,'day':'2027-01-01T00:00:00.000Z','level':-56",
+                "'rate':0,'at':31556889864403199.999999999,'day':[2027,1,1],'number':19.99",
                 "'rate':0,'added':{'rate':null}",
                 "'rate':0.10000000000000001,'count':20.00,'sizes':[1e2]",
-                "'rate':19.990000000000000000,'count':null,'pause':90",
+                "'rate':19.990000000000000000,'count':null,'pause':90.000000000",
                 "'rate':0,'extras':{'a':0.30000000000000004,'b':12345678901234567890,'c':null},'tree':[0.1,'']",
                 "'rate':0,'lines':[{'count':1},{'quantity':0,'added':null}]",
                 "'rate':0,'bean':{'quantity':0,'width':0}"
@@ -199,6 +210,108 @@ class ChangedValuesTest {
     void a_value_that_fits_is_read_and_an_optional_field_may_be_missing(String fields) {
         assertThat(read(Many.class, published(), bytes("{'order':'A'," + fields + "}")))
                 .isInstanceOf(Many.class);
+    }
+
+    @Test
+    void a_decimal_without_a_declared_type_keeps_its_digits() {
+        var exact = new BigDecimal("12345678901234567.89");
+        String fields = "'number':%1$s,'tree':[%1$s],'object':{'b':%1$s},'extras':{'a':[%1$s],'b':19.90,'c':19.9}";
+
+        var read = (Many) read(Many.class, published(), bytes("{'order':'A','rate':0," + fields.formatted(exact) + "}"));
+
+        assertThat(read.number()).isEqualTo(exact);
+        assertThat(read.tree().get(0).decimalValue()).isEqualTo(exact);
+        assertThat(read.object().get("b").decimalValue()).isEqualTo(exact);
+        assertThat(read.extras()).isEqualTo(Map.of("a", List.of(exact), "b", new BigDecimal("19.90"), "c", 19.9));
+    }
+
+    enum Parcel {
+        SMALL,
+        LARGE,
+        @JsonEnumDefaultValue
+        UNKNOWN
+    }
+
+    enum Code {
+        FIRST,
+        SECOND;
+
+        @JsonValue
+        int code() {
+            return this == FIRST ? 1 : 0;
+        }
+    }
+
+    @Event(TYPE)
+    record Declared(
+            String order,
+            Parcel size,
+            Code code,
+            @JsonFormat(shape = Shape.NUMBER) Parcel position,
+            @JsonFormat(shape = Shape.NUMBER) boolean gift,
+            @JsonFormat(shape = Shape.NUMBER) Instant seconds,
+            @JsonFormat(without = Feature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS) Instant millis,
+            @JsonFormat(pattern = "MINUTES") Duration pause,
+            @JsonFormat(lenient = OptBoolean.TRUE) Integer count) {}
+
+    @Test
+    void an_annotation_gives_a_form_its_meaning() {
+        byte[] body = bytes("""
+                {'order':'A','size':'HUGE','code':1,'position':1,'gift':1,'seconds':7,'millis':7,'pause':7,'count':''}""");
+
+        assertThat(read(Declared.class, published(), body))
+                .isEqualTo(new Declared(
+                        "A",
+                        Parcel.UNKNOWN,
+                        Code.FIRST,
+                        Parcel.LARGE,
+                        true,
+                        Instant.ofEpochSecond(7),
+                        Instant.ofEpochMilli(7),
+                        Duration.ofMinutes(7),
+                        null));
+        assertThatThrownBy(() -> read(Declared.class, published(), bytes("{'order':'A','size':1}")))
+                .hasMessageContaining("position of a constant");
+    }
+
+    @Event(TYPE)
+    record Times(String order, Instant at, Date date, LocalDateTime local, Duration pause) {}
+
+    @Test
+    void the_numbers_and_arrays_that_jackson_writes_for_times_are_read() throws IOException {
+        var at = Instant.parse("2027-03-04T10:15:30.123Z");
+        var sent = new Times("A", at, Date.from(at), LocalDateTime.of(2027, 3, 4, 10, 15), Duration.ofMillis(1));
+        byte[] body = new ObjectMapper().findAndRegisterModules().writeValueAsBytes(sent);
+
+        assertThat(read(Times.class, published(), body)).isEqualTo(sent);
+    }
+
+    @Test
+    void a_key_may_be_repeated_only_with_the_same_value() {
+        assertThat(readForeign("{'amount':5,'amount':5,'order':'A'}")).isEqualTo(new Charged("A", 5));
+        assertThatThrownBy(() -> readForeign("{'amount':5,'amount':6,'order':'A'}"))
+                .hasMessageContaining("two values for one key");
+    }
+
+    @Event(TYPE)
+    record Noted(String order, Map<String, Object> details, Timestamp at) {}
+
+    @Event(TYPE)
+    static class Booked {
+        public String order = "A";
+        public ZonedDateTime at = ZonedDateTime.parse("2027-01-01T08:00+09:00[Asia/Tokyo]");
+    }
+
+    @Test
+    void a_value_that_would_not_come_back_is_not_published() {
+        var fitting = new Noted("A", Map.of("a", List.of(1, "b", true)), Timestamp.from(Instant.ofEpochMilli(1)));
+
+        assertThat(read(Noted.class, write(fitting))).isEqualTo(fitting);
+        assertThatThrownBy(() -> write(new Noted("A", Map.of("a", List.of(new UUID(1, 2))), null)))
+                .hasMessageContainingAll("field details", "java.util.UUID", "Declare the type");
+        assertThatThrownBy(() -> write(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
+                .hasMessageContaining("cut to milliseconds");
+        assertThatThrownBy(() -> write(new Booked())).hasMessageContaining("would lose its zone");
     }
 
     @Test

@@ -45,8 +45,8 @@ final class ApplicationMapper {
         this.mapper = mapper;
         this.beans = beans;
         String prefix = isSerde() ? "micronaut.serde" : "jackson";
-        secondReading =
-                new SecondReading(beans.getProperty(prefix + ".property-naming-strategy", String.class, ""), mapper);
+        String naming = beans.getProperty(prefix + ".property-naming-strategy", String.class, "");
+        secondReading = new SecondReading(naming, mapper, isSerde());
     }
 
     boolean isSerde() {

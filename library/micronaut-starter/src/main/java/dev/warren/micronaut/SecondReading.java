@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import dev.warren.internal.codec.ChangedValueException;
 import dev.warren.internal.codec.Jackson2Codec;
+import dev.warren.internal.codec.JsonMapping;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.codec.MisnamedFieldException;
 import io.micronaut.json.JsonMapper;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a message again with Jackson, because Micronaut's mappers do not report what they change or skip. */
-final class SecondReading {
+final class SecondReading implements JsonMapping {
     private static final Pattern SERDE_NAMING =
             Pattern.compile("io\\.micronaut\\.serde\\.config\\.naming\\.(\\w+)Strategy");
 
@@ -36,12 +37,19 @@ final class SecondReading {
 
     private final Jackson2Codec jackson;
     private final boolean hasNaming;
+    private final JsonMapper application;
+    private final boolean isSerde;
 
     /** @param naming the application's global naming strategy, such as {@code SNAKE_CASE}, or an empty string */
-    SecondReading(String naming, JsonMapper application) {
+    SecondReading(String naming, JsonMapper application, boolean isSerde) {
+        this.application = application;
+        this.isSerde = isSerde;
         var mapper = Jackson2Codec.withParameterNames().setPropertyNamingStrategy(strategy(naming));
         mapper.setConfig(mapper.getDeserializationConfig().withAppendedAnnotationIntrospector(new SerdeNaming()));
         mapper.configure(DeserializationFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS, readsSeconds(application));
+        // Micronaut's mappers accept these, and a failure of Jackson would leave the remaining values unchecked.
+        mapper.enable(
+                DeserializationFeature.UNWRAP_SINGLE_VALUE_ARRAYS, DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
         jackson = new Jackson2Codec(mapper);
         hasNaming = strategy(naming) != null;
     }
@@ -64,10 +72,9 @@ final class SecondReading {
         if (!source.isChecked() && !hasNaming) {
             return Optional.empty();
         }
-        // The durations of this reading are not used.
-        return new MessageSource(source.isChecked(), source.sendsZeros(), false, Set.of()).during(() -> {
+        return new MessageSource(source.isChecked(), source.sendsZeros(), isSerde, Set.of()).during(() -> {
             try {
-                var unused = jackson.read(json, type);
+                jackson.check(json, type, this);
                 return Optional.empty();
             } catch (ChangedValueException e) {
                 return Optional.ofNullable(e.getMessage());
@@ -79,6 +86,16 @@ final class SecondReading {
                 return Optional.empty();
             }
         });
+    }
+
+    @Override
+    public @Nullable Object fromJson(String json, Class<?> type) throws IOException {
+        return application.readValue(json, type);
+    }
+
+    @Override
+    public String toJson(Object value) throws IOException {
+        return application.writeValueAsString(value);
     }
 
     /** Looks at the text of the annotations, because Serde is optional. */

@@ -156,12 +156,12 @@ final class ApplicationConverter {
         }
     }
 
-    /** Reads the body again, because a converter does not report the fields that it skips. */
+    /** Reads the body again, because a converter does not report the fields that it skips or the values that it changes. */
     void requireNoMisnamedField(Object reader, byte[] body, Type type) throws MisnamedFieldException {
         var mapper = mappers.computeIfAbsent(reader, ApplicationConverter::mapperOf);
         try {
             if (mapper.isPresent()) {
-                var unused = mapper.get().read(body, type);
+                mapper.get().check(body, type);
             }
         } catch (MisnamedFieldException e) {
             throw e;

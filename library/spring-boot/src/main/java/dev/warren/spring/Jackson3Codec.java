@@ -112,6 +112,15 @@ record Jackson3Codec(ObjectMapper mapper, Jackson3Reader reader) implements Chec
     }
 
     @Override
+    public void check(byte[] json, Type type) throws IOException {
+        try {
+            reader.check(json, type, reader);
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
+    }
+
+    @Override
     public int jacksonVersion(Class<?> event) {
         return 3;
     }

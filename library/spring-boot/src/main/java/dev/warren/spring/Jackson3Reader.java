@@ -13,6 +13,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.SettableBeanProperty;
@@ -53,6 +54,21 @@ final class Jackson3Reader extends CheckingReader<ObjectReader, SettableBeanProp
     @Override
     protected ObjectReader readerFor(Type type) {
         return mapper.readerFor(mapper.constructType(type));
+    }
+
+    @Override
+    protected ObjectReader withEnumDefaults(ObjectReader reader) {
+        return reader.with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE);
+    }
+
+    @Override
+    public @Nullable Object fromJson(String json, Class<?> type) {
+        return mapper.readValue(json, type);
+    }
+
+    @Override
+    public String toJson(Object value) {
+        return mapper.writeValueAsString(value);
     }
 
     @Override

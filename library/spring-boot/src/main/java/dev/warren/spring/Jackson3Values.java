@@ -1,5 +1,6 @@
 package dev.warren.spring;
 
+import dev.warren.internal.codec.JsonScalar;
 import dev.warren.internal.codec.ValueCheck;
 import dev.warren.internal.codec.ValueCheck.Target;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.CreatorProperty;
@@ -28,6 +29,7 @@ import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
 import tools.jackson.databind.ext.jdk8.OptionalIntDeserializer;
 import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.util.AccessPattern;
@@ -40,6 +42,7 @@ final class Jackson3Values extends ValueDeserializerModifier {
         return new SimpleModule("warren-values")
                 .setDeserializerModifier(new Jackson3Values())
                 .addDeserializer(JsonNode.class, reporting(JsonNodeDeserializer.getDeserializer(JsonNode.class)))
+                .addDeserializer(ArrayNode.class, reporting(JsonNodeDeserializer.getDeserializer(ArrayNode.class)))
                 .addDeserializer(ObjectNode.class, reporting(JsonNodeDeserializer.getDeserializer(ObjectNode.class)))
                 .addDeserializer(OptionalInt.class, reporting(new OptionalIntDeserializer()))
                 .addDeserializer(OptionalLong.class, reporting(new OptionalLongDeserializer()))
@@ -58,6 +61,12 @@ final class Jackson3Values extends ValueDeserializerModifier {
             return numberSetters(standard).isEmpty() ? standard : new Bean(standard);
         }
         return ValueCheck.covers(type.getBeanClass(), standard) ? new Values(standard) : standard;
+    }
+
+    @Override
+    public ValueDeserializer<?> modifyEnumDeserializer(
+            DeserializationConfig config, JavaType constants, BeanDescription.Supplier type, ValueDeserializer<?> standard) {
+        return ValueCheck.covers(constants.getRawClass(), standard) ? new Values(standard) : standard;
     }
 
     @Override
@@ -106,35 +115,50 @@ final class Jackson3Values extends ValueDeserializerModifier {
                             Target.of(
                                     handledType(),
                                     property.getName(),
-                                    property.getMember().getMember()));
+                                    property.getMember().getMember(),
+                                    property.findPropertyFormat(context.getConfig(), handledType())));
         }
 
         @Override
         public Object deserialize(JsonParser json, DeserializationContext context) {
-            if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
-                    || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type().isAssignableFrom(Number.class)
-                                    || JsonNode.class.isAssignableFrom(target.type())))) {
+            if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check) || json.currentToken() == null) {
                 return super.deserialize(json, context);
             }
-            if (report(json, check).isScalarValue()) {
-                return check.result(target, String.valueOf(json.getString()), super.deserialize(json, context));
-            }
-            var reporting = new JsonParserDelegate(json) {
-                @Override
-                public @Nullable JsonToken nextToken() {
-                    return super.nextToken() == null ? null : report(this, check);
+            if (json.currentToken().isScalarValue()) {
+                JsonScalar value = scalar(json);
+                check.value(target, value);
+                if (!JsonNode.class.isAssignableFrom(target.type())) {
+                    return check.needsBigDecimal(target, value)
+                            ? value.number()
+                            : ValueCheck.result(value, super.deserialize(json, context));
                 }
-            };
-            return super.deserialize(reporting, context);
+            }
+            return super.deserialize(check.hasArrayForm(target) ? json : reportingTo(check, json), context);
         }
 
-        private JsonToken report(JsonParser json, ValueCheck check) {
+        private JsonParser reportingTo(ValueCheck check, JsonParser json) {
+            return new JsonParserDelegate(json) {
+                @Override
+                public @Nullable JsonToken nextToken() {
+                    JsonToken token = super.nextToken();
+                    if (token != null && token.isScalarValue()) {
+                        check.value(target, scalar(this));
+                    }
+                    return token;
+                }
+
+                @Override
+                public JsonParser.NumberTypeFP getNumberTypeFP() {
+                    return check.needsBigDecimal(target, scalar(this))
+                            ? JsonParser.NumberTypeFP.BIG_DECIMAL
+                            : super.getNumberTypeFP();
+                }
+            };
+        }
+
+        private static JsonScalar scalar(JsonParser json) {
             JsonToken token = json.currentToken();
-            if (token.isScalarValue()) {
-                check.value(target, token.isNumeric(), String.valueOf(json.getString()));
-            }
-            return token;
+            return new JsonScalar(token.isNumeric(), token == JsonToken.VALUE_STRING, String.valueOf(json.getString()));
         }
 
         @Override
@@ -145,7 +169,7 @@ final class Jackson3Values extends ValueDeserializerModifier {
         @Override
         public Object getNullValue(DeserializationContext context) {
             if (handledType().isPrimitive() && context.getAttribute(ValueCheck.class) instanceof ValueCheck check) {
-                check.value(target, false, "null");
+                check.value(target, JsonScalar.NULL);
             }
             return _delegatee.getNullValue(context);
         }

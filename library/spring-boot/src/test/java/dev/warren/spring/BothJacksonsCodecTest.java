@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.warren.internal.codec.CheckedCodec;
@@ -12,6 +13,7 @@ import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.codec.MessageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -161,9 +163,13 @@ class BothJacksonsCodecTest {
     }
 
     private static Object readWithJackson3(String json) {
+        return readWithJackson3(json, Counted.class);
+    }
+
+    private static Object readWithJackson3(String json, Class<?> type) {
         return new MessageSource(true, true, false, Set.of()).during(() -> {
             try {
-                return Jackson3Codec.byDefault().read(json.replace('\'', '"').getBytes(UTF_8), Counted.class);
+                return Jackson3Codec.byDefault().read(json.replace('\'', '"').getBytes(UTF_8), type);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -174,13 +180,11 @@ class BothJacksonsCodecTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'total':19.99}                                   | "total" of Counted would lose digits
             {'total':1,'sizes':[0.5]}                         | "sizes" of Counted would lose digits
-            {'total':1,'extras':{'a':[12345678901234567.89]}} | "extras" of Counted would lose digits
             {'total':1,'seats':2.5}                           | "seats" of Counted would lose digits
-            {'total':1,'at':1700000000000}                    | "at" of Counted has milliseconds
-            {'total':1,'offset':'1700000000000'}              | "offset" of Counted has milliseconds
-            {'total':1,'zoned':1700000000000}                 | "zoned" of Counted has milliseconds
+            {'total':1,'at':1700000000000}                    | "at" of Counted is a number in an unknown unit
+            {'total':1,'offset':'1700000000000'}              | "offset" of Counted is a number in an unknown unit
+            {'total':1,'zoned':1700000000000}                 | "zoned" of Counted is a number in an unknown unit
             {'total':1,'day':'2027-01-01T00:30:00'}           | "day" of Counted would lose its time
-            {'total':1,'number':12345678901234567.89}         | "number" of Counted would lose digits
             {'total':1,'level':200}                           | "level" of Counted is above 127
             {'total':null}                                    | "total" of Counted is null
             {'sum':1}                                         | "total" of Counted is missing
@@ -196,6 +200,35 @@ class BothJacksonsCodecTest {
                 .hasFieldOrPropertyWithValue("total", 20);
         assertThat(readWithJackson3("{'total':1,'at':1700000000.123456789,'day':'2027-01-01T00:00','level':-56}"))
                 .hasFieldOrPropertyWithValue("at", Instant.ofEpochSecond(1700000000, 123456789));
+    }
+
+    @Test
+    void jackson_3_keeps_the_digits_of_a_decimal_without_a_declared_type() {
+        var exact = new BigDecimal("12345678901234567.89");
+
+        assertThat(readWithJackson3("{'total':1,'number':%1$s,'extras':{'a':[%1$s]}}".formatted(exact)))
+                .hasFieldOrPropertyWithValue("number", exact)
+                .hasFieldOrPropertyWithValue("extras", Map.of("a", List.of(exact)));
+    }
+
+    enum Meal {
+        VEGAN,
+        @JsonEnumDefaultValue
+        OTHER;
+
+        @Override
+        public String toString() {
+            return "Meal " + ordinal();
+        }
+    }
+
+    record Served(List<Meal> meals) {}
+
+    @Test
+    void jackson_3_reads_only_an_unknown_constant_as_the_default() {
+        Object read = readWithJackson3("{'meals':['VEGAN','Meal 0','RAW']}", Served.class);
+
+        assertThat(read).isEqualTo(new Served(List.of(Meal.VEGAN, Meal.VEGAN, Meal.OTHER)));
     }
 
     static class Fluent {

@@ -16,6 +16,11 @@ public interface CheckedCodec {
         return read(message.body(), type);
     }
 
+    /** Fails if a framework that has read the JSON with this codec's mapper has changed or skipped a value. */
+    default void check(byte[] json, Type type) throws IOException {
+        var unused = read(json, type);
+    }
+
     /** Returns whether this is the application's {@code EventCodec}, whose classes and values are not checked. */
     default boolean isCustom() {
         return false;

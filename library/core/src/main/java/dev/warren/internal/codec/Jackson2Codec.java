@@ -97,12 +97,26 @@ public final class Jackson2Codec implements CheckedCodec {
 
     @Override
     public Object read(byte[] json, Type type) throws IOException {
+        return reader().read(json, type);
+    }
+
+    @Override
+    public void check(byte[] json, Type type) throws IOException {
+        check(json, type, reader());
+    }
+
+    /** Checks JSON that a framework has read with another mapper. */
+    public void check(byte[] json, Type type, JsonMapping framework) throws IOException {
+        reader().check(json, type, framework);
+    }
+
+    private Jackson2Reader reader() {
         Jackson2Reader current = reader;
         if (current == null) {
             current = new Jackson2Reader(mapper);
             reader = current;
         }
-        return current.read(json, type);
+        return current;
     }
 
     @Override

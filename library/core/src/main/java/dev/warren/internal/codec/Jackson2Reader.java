@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -50,6 +51,21 @@ final class Jackson2Reader extends CheckingReader<ObjectReader, SettableBeanProp
     @Override
     protected ObjectReader readerFor(Type type) {
         return mapper.readerFor(mapper.constructType(type));
+    }
+
+    @Override
+    protected ObjectReader withEnumDefaults(ObjectReader reader) {
+        return reader.with(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE);
+    }
+
+    @Override
+    public @Nullable Object fromJson(String json, Class<?> type) throws IOException {
+        return mapper.readValue(json, type);
+    }
+
+    @Override
+    public String toJson(Object value) throws IOException {
+        return mapper.writeValueAsString(value);
     }
 
     @Override

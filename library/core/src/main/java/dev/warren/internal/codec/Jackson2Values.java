@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.JsonNodeDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.ArrayType;
 import com.fasterxml.jackson.databind.type.ReferenceType;
@@ -37,6 +38,7 @@ final class Jackson2Values extends BeanDeserializerModifier {
         return new SimpleModule("warren-values")
                 .setDeserializerModifier(new Jackson2Values())
                 .addDeserializer(JsonNode.class, trees(JsonNode.class))
+                .addDeserializer(ArrayNode.class, trees(ArrayNode.class))
                 .addDeserializer(ObjectNode.class, trees(ObjectNode.class));
     }
 
@@ -53,6 +55,12 @@ final class Jackson2Values extends BeanDeserializerModifier {
             return numberSetters(standard).isEmpty() ? standard : new Bean(standard);
         }
         return ValueCheck.covers(type.getBeanClass(), standard) ? new Values(standard) : standard;
+    }
+
+    @Override
+    public JsonDeserializer<?> modifyEnumDeserializer(
+            DeserializationConfig config, JavaType constants, BeanDescription type, JsonDeserializer<?> standard) {
+        return ValueCheck.covers(constants.getRawClass(), standard) ? new Values(standard) : standard;
     }
 
     @Override
@@ -105,35 +113,50 @@ final class Jackson2Values extends BeanDeserializerModifier {
                             Target.of(
                                     handledType(),
                                     property.getName(),
-                                    property.getMember().getMember()));
+                                    property.getMember().getMember(),
+                                    property.findPropertyFormat(context.getConfig(), handledType())));
         }
 
         @Override
         public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
-            if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check)
-                    || (context.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            && (target.type().isAssignableFrom(Number.class)
-                                    || JsonNode.class.isAssignableFrom(target.type())))) {
+            if (!(context.getAttribute(ValueCheck.class) instanceof ValueCheck check) || json.currentToken() == null) {
                 return super.deserialize(json, context);
             }
-            if (report(json, check).isScalarValue()) {
-                return check.result(target, String.valueOf(json.getText()), super.deserialize(json, context));
-            }
-            var reporting = new JsonParserDelegate(json) {
-                @Override
-                public @Nullable JsonToken nextToken() throws IOException {
-                    return super.nextToken() == null ? null : report(this, check);
+            if (json.currentToken().isScalarValue()) {
+                JsonScalar value = scalar(json);
+                check.value(target, value);
+                if (!JsonNode.class.isAssignableFrom(target.type())) {
+                    return check.needsBigDecimal(target, value)
+                            ? value.number()
+                            : ValueCheck.result(value, super.deserialize(json, context));
                 }
-            };
-            return super.deserialize(reporting, context);
+            }
+            return super.deserialize(check.hasArrayForm(target) ? json : reportingTo(check, json), context);
         }
 
-        private JsonToken report(JsonParser json, ValueCheck check) throws IOException {
+        private JsonParser reportingTo(ValueCheck check, JsonParser json) {
+            return new JsonParserDelegate(json) {
+                @Override
+                public @Nullable JsonToken nextToken() throws IOException {
+                    JsonToken token = super.nextToken();
+                    if (token != null && token.isScalarValue()) {
+                        check.value(target, scalar(this));
+                    }
+                    return token;
+                }
+
+                @Override
+                public JsonParser.NumberTypeFP getNumberTypeFP() throws IOException {
+                    return check.needsBigDecimal(target, scalar(this))
+                            ? JsonParser.NumberTypeFP.BIG_DECIMAL
+                            : super.getNumberTypeFP();
+                }
+            };
+        }
+
+        private static JsonScalar scalar(JsonParser json) throws IOException {
             JsonToken token = json.currentToken();
-            if (token.isScalarValue()) {
-                check.value(target, token.isNumeric(), String.valueOf(json.getText()));
-            }
-            return token;
+            return new JsonScalar(token.isNumeric(), token == JsonToken.VALUE_STRING, String.valueOf(json.getText()));
         }
 
         @Override
@@ -144,7 +167,7 @@ final class Jackson2Values extends BeanDeserializerModifier {
         @Override
         public Object getNullValue(DeserializationContext context) throws JsonMappingException {
             if (handledType().isPrimitive() && context.getAttribute(ValueCheck.class) instanceof ValueCheck check) {
-                check.value(target, false, "null");
+                check.value(target, JsonScalar.NULL);
             }
             return _delegatee.getNullValue(context);
         }

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
  *
  * @param isChecked whether the {@link ValueCheck} applies
  * @param sendsZeros whether the publisher writes every number, so that a missing one cannot mean 0
+ * @param isSerde whether Micronaut Serde has written it, or has read it before it is checked
  * @param kotlinNames see {@link KotlinTypes#unwrittenNames}
  */
 public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSerde, Set<String> kotlinNames) {

@@ -1,62 +1,21 @@
 package dev.warren.internal.codec;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
-import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first value of one message that Jackson would change. Its deserializers report the values while they read,
- * so the message is parsed only once.
+ * Finds the first value of one message that has none of the {@link ValueForms} of its type, does not fit into it, or is
+ * missing. Jackson's deserializers report the values while they read.
  */
 public final class ValueCheck {
-    private static final Set<Class<?>> INTEGERS = Set.of(
-            byte.class,
-            short.class,
-            int.class,
-            long.class,
-            Byte.class,
-            Short.class,
-            Integer.class,
-            Long.class,
-            BigInteger.class,
-            OptionalInt.class,
-            OptionalLong.class);
-    private static final Set<Class<?>> FLOATS =
-            Set.of(float.class, Float.class, double.class, Double.class, OptionalDouble.class);
-    private static final Set<Class<?>> OTHERS = Set.of(
-            Object.class,
-            Number.class,
-            boolean.class,
-            Duration.class,
-            LocalDate.class,
-            Instant.class,
-            OffsetDateTime.class,
-            ZonedDateTime.class);
-    private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
-
-    /** As seconds, such a number is after the year 5000. With nine decimals, Jackson has written it as seconds. */
-    private static final Pattern MILLISECONDS = Pattern.compile("(-?\\d{12,18})(\\.\\d{1,8})?");
-
-    /** The numbers of decimal digits that a float and a double always keep. */
-    private static final int FLOAT_DIGITS = 6;
-
-    private static final int DOUBLE_DIGITS = 15;
 
     /**
      * A property that a value is read into.
@@ -65,15 +24,18 @@ public final class ValueCheck {
      * @param name its name in the JSON, or an empty string if it is the whole message
      * @param field the name that its Java field probably has
      * @param isRequired whether it is a number that would be 0 if it were missing
+     * @param format what its annotation and the mapper's settings declare
      */
-    public record Target(Class<?> type, Class<?> owner, String name, String field, boolean isRequired) {
+    public record Target(
+            Class<?> type, Class<?> owner, String name, String field, boolean isRequired, JsonFormat.Value format) {
 
         public static Target of(Class<?> type) {
-            return new Target(type.isArray() ? type.componentType() : type, type, "", "", false);
+            Class<?> element = type.isArray() ? type.componentType() : type;
+            return new Target(element, type, "", "", false, JsonFormat.Value.empty());
         }
 
         /** @param member the field, setter or creator that gets the property */
-        public static Target of(Class<?> type, String name, Member member) {
+        public static Target of(Class<?> type, String name, Member member, JsonFormat.Value format) {
             Class<?> owner = member.getDeclaringClass();
             return new Target(
                     of(type).type(),
@@ -84,7 +46,8 @@ public final class ValueCheck {
                             .filter(it -> EventClass.isAccessor(member, it))
                             .findFirst()
                             .orElse(name),
-                    isNumber(type) && !EventClass.ignores(owner, name));
+                    isNumber(type) && !EventClass.ignores(owner, name),
+                    format);
         }
 
         boolean isSameField(Target other) {
@@ -93,11 +56,16 @@ public final class ValueCheck {
     }
 
     private final MessageSource source;
+    private final ValueForms forms;
+    private final boolean isResultUsed;
     private List<Target> received = new ArrayList<>();
     private @Nullable String problem;
 
-    ValueCheck(MessageSource source) {
+    /** @param isResultUsed false if a framework has read the message, and this reading only checks it */
+    ValueCheck(MessageSource source, JsonMapping mapper, boolean isResultUsed) {
         this.source = source;
+        this.forms = new ValueForms(mapper, source.isSerde());
+        this.isResultUsed = isResultUsed;
     }
 
     /** A missing boolean is false, because publishers commonly omit flags that are not set. */
@@ -108,78 +76,96 @@ public final class ValueCheck {
     /** Returns whether a deserializer must report its values. That of an application may convert them on purpose. */
     public static boolean covers(Class<?> type, Object deserializer) {
         String name = deserializer.getClass().getName();
-        return (name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson."))
-                && (type.isArray()
-                        ? isNumber(type.componentType()) && type != byte[].class
-                        : INTEGERS.contains(type) || FLOATS.contains(type) || OTHERS.contains(type));
+        if (!name.startsWith("com.fasterxml.jackson.") && !name.startsWith("tools.jackson.")) {
+            return false;
+        }
+        if (type.isArray()) {
+            return type.componentType().isPrimitive() && type != byte[].class && type != char[].class;
+        }
+        // An enum with a @JsonCreator has another deserializer.
+        return type.isEnum()
+                ? name.endsWith(".EnumDeserializer")
+                : type == Object.class || ValueKind.of(type) != ValueKind.UNTYPED;
     }
 
-    /** Reports a scalar, or null. Jackson reads an empty string like null, and a quoted number like a number. */
-    public void value(Target target, boolean isNumber, String text) {
+    /** Returns whether an array holds the parts of one value, which are not reported. Serde has no such form. */
+    public boolean hasArrayForm(Target target) {
+        return ValueKind.of(target.type()).hasArrayForm() && !source.isSerde();
+    }
+
+    /** Reports a value before it is read. */
+    public void value(Target target, JsonScalar value) {
         Class<?> type = target.type();
         if (target.isRequired()) {
             received.add(target);
         }
-        if (type.isPrimitive() && (text.isBlank() || text.equals("null"))) {
+        boolean isNull = value.equals(JsonScalar.NULL);
+        if (type.isPrimitive() && (isNull || (value.text().isBlank() && type != char.class))) {
             fail(target, "is null, which its type %s cannot hold. Declare it as %s".formatted(type, boxed(type)));
-        } else if (type == Duration.class) {
-            if (isNumber && source.isSerde() && !isDecimal(text) && !text.equals("0")) {
-                fail(target, """
-                        has the nanoseconds of Micronaut Serde, which Jackson reads as seconds. Read it with Serde, or \
-                        set warren.json=default in the publisher""");
-            }
-        } else if (!Temporal.class.isAssignableFrom(type)
-                && (FLOATS.contains(type) || ((isNumber || type == Number.class) && isDecimal(text)))
-                && losesDigits(type, text)) {
+        } else if (!isNull && !forms.allows(target, value)) {
+            fail(target, forms.refusal(target, value));
+        } else if (losesDigits(type, value)) {
             fail(target, "would lose digits of its number. Declare it as BigDecimal");
+        } else if ((type == byte.class || type == Byte.class)
+                && value.isNumeric()
+                && value.number().doubleValue() > Byte.MAX_VALUE) {
+            fail(target, "is above 127, and would become negative. Declare it as int");
+        } else if (!isResultUsed
+                && isUntypedDecimal(type, value)
+                && value.losesDigits(/* isFloat= */ false)
+                && !forms.readsBigDecimals()) {
+            fail(target, """
+                    would lose digits of its number in the application's mapper. Declare it as BigDecimal, or set \
+                    warren.json=default to read with Warren's mapper""");
         }
     }
 
-    /** Reports what a scalar was read as, and returns it. The unit of a time depends on the mapper and the field. */
-    public Object result(Target target, String text, Object read) {
-        if (read instanceof Byte number && number < 0 && !text.contains("-")) {
-            fail(target, "is above 127, and would become negative. Declare it as int");
-        } else if (read instanceof LocalDate && AFTER_MIDNIGHT.matcher(text).find()) {
-            fail(target, "would lose its time of day. Declare it as LocalDateTime, or as Instant if it ends with Z");
-        } else if (read instanceof Temporal time && !(time instanceof LocalDate)) {
-            var number = MILLISECONDS.matcher(text.strip());
-            if (number.matches() && Instant.from(time).getEpochSecond() == Long.parseLong(number.group(1))) {
-                fail(target, """
-                        has milliseconds, which would be read as seconds. Declare it as long, or disable \
-                        READ_DATE_TIMESTAMPS_AS_NANOSECONDS in Jackson, or set \
-                        micronaut.serde.numeric-time-unit=MILLISECONDS""");
+    private static boolean losesDigits(Class<?> type, JsonScalar value) {
+        ValueKind kind = ValueKind.of(type);
+        return kind == ValueKind.INTEGER
+                ? value.losesDigitsAsInteger()
+                : kind == ValueKind.FLOAT && value.losesDigits(type == float.class || type == Float.class);
+    }
+
+    /** Jackson reads such a number as a double. */
+    private static boolean isUntypedDecimal(Class<?> type, JsonScalar value) {
+        return (type == Number.class || (value.isNumber() && ValueKind.of(type) == ValueKind.UNTYPED))
+                && value.isDecimal();
+    }
+
+    /**
+     * Returns whether a number without a declared type must be read as a {@link BigDecimal}. It must if a double would
+     * lose digits, or if Warren has published it in a form that only a {@code BigDecimal} has, such as 19.90. A tree is
+     * left out of the latter, because it would strip the zeros again.
+     */
+    public boolean needsBigDecimal(Target target, JsonScalar value) {
+        return isResultUsed
+                && isUntypedDecimal(target.type(), value)
+                && (value.losesDigits(/* isFloat= */ false)
+                        || (source.sendsZeros()
+                                && target.type().isAssignableFrom(BigDecimal.class)
+                                && !value.isWrittenAsDouble()));
+    }
+
+    /**
+     * Returns what a value was read as. Jackson 2 writes the name of a constant and Jackson 3 its {@code toString()}, so
+     * neither may be taken for an unknown constant and read as the {@code @JsonEnumDefaultValue}.
+     */
+    public static Object result(JsonScalar value, Object read) {
+        if (read instanceof Enum<?> constant && !constant.name().equals(value.text())) {
+            for (Enum<?> other : constant.getDeclaringClass().getEnumConstants()) {
+                boolean isNamed = other.name().equals(value.text()) || value.text().equals(other.toString());
+                if (isNamed && other != constant && isDefault(constant)) {
+                    return other;
+                }
             }
         }
         return read;
     }
 
-    private static boolean isDecimal(String number) {
-        return number.indexOf('.') >= 0 || hasExponent(number);
-    }
-
-    private static boolean hasExponent(String number) {
-        return number.indexOf('e') >= 0 || number.indexOf('E') >= 0;
-    }
-
-    /** Jackson converts a decimal to an integer through a double, and reads it as a double where no type is declared. */
-    private static boolean losesDigits(Class<?> type, String number) {
-        boolean isFloat = type == float.class || type == Float.class;
-        boolean isInteger = INTEGERS.contains(type);
-        if (!isInteger && !hasExponent(number) && number.length() <= (isFloat ? FLOAT_DIGITS : DOUBLE_DIGITS)) {
-            return false;
-        }
-        BigDecimal sent;
-        try {
-            sent = new BigDecimal(number).stripTrailingZeros();
-        } catch (NumberFormatException infinityOrNoNumber) {
-            return false;
-        }
-        double read = isFloat ? sent.floatValue() : sent.doubleValue();
-        if (Double.isInfinite(read) || read == 0) {
-            return sent.signum() != 0;
-        }
-        BigDecimal error = new BigDecimal(read).subtract(sent).abs();
-        return isInteger ? sent.scale() > 0 || error.signum() != 0 : error.compareTo(sent.ulp()) >= 0;
+    private static boolean isDefault(Enum<?> constant) {
+        return Stream.of(constant.getDeclaringClass().getFields())
+                .anyMatch(it -> it.getName().equals(constant.name()) && it.isAnnotationPresent(JsonEnumDefaultValue.class));
     }
 
     /** Reports a parameter of a constructor for which the message has no field. */
