@@ -584,9 +584,11 @@ public final class WarrenBuilder {
      * <p>The default mapper keeps the offset of a time, and the scale and up to 1,000 digits of a {@code BigDecimal}.
      * It writes a {@code ZonedDateTime} in RFC 3339, and the zone of one in a record in the additional property
      * {@code $zones}, so your own mapper must ignore unknown properties too. It reads a missing or null
-     * {@code Optional} as empty. A map key, Protobuf and Jackson 3 keep only the offset of a {@code ZonedDateTime}.
+     * {@code Optional} as empty. Protobuf keeps only the offset of a {@code ZonedDateTime}. Where the JSON would lose
+     * its zone, as in a map key, in another class or with Jackson 3, {@code publish} throws.
      *
-     * <p>With either mapper, a message becomes a dead letter if a number or a time would change, a primitive would get
+     * <p>With either mapper, a message becomes a dead letter if a value would change, or has a form that the mapper
+     * does not write and that no annotation explains. It also does if a key has two values, a primitive would get
      * null, a field's name differs only in case or separators, or no field is known. So does one that lacks a primitive
      * number without a default. If the publisher may omit zeros, as one without Warren or with {@code NON_DEFAULT} may,
      * that number is 0 instead. Your own deserializers and a {@link #codec} are not checked.
