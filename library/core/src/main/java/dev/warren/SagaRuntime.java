@@ -6,6 +6,7 @@ import dev.warren.internal.decider.DeciderService;
 import dev.warren.internal.declarations.SagaRecoveryWarnings;
 import dev.warren.internal.health.ProgressMonitor;
 import dev.warren.internal.health.Unfinished;
+import dev.warren.internal.recovery.RestoredSagas;
 import dev.warren.internal.runtime.Dependencies;
 import dev.warren.internal.runtime.SagaOutput;
 import dev.warren.internal.saga.Command;
@@ -109,6 +110,10 @@ final class SagaRuntime {
 
     SagaRecoveryWarnings recoveryWarnings() {
         return new SagaRecoveryWarnings(engine.programs(), service.events());
+    }
+
+    RestoredSagas restored(SagaOutput output) {
+        return new RestoredSagas(new SagaTransactions(engine, table, output), output.publisher(), database);
     }
 
     Collection<Guard> guards() {

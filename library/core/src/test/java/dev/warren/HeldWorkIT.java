@@ -129,16 +129,6 @@ class HeldWorkIT {
     void the_recovery_of_a_period_releases_the_queues_and_the_dismissal_the_delayed_events() throws Exception {
         Warren restored = restore();
         payments.release(2);
-        restored.transact(it -> restored.publishAt(began.minus(Duration.ofDays(1)), it, new Overdue("started a saga")));
-        String page = Files.readString(Path.of("../../docs/operations/backup.md"));
-        var delete = Pattern.compile("(?s)```sql\n(.*?)```").matcher(page);
-        assertThat(delete.find()).isTrue();
-        assertThat(warehouse.texts(delete.group(1)
-                        .replace("billing.renewal-due.v1", "stock.overdue.v1")
-                        .replace("2026-11-21T09:14:00Z", began.toString())))
-                .singleElement()
-                .asString()
-                .contains("started a saga");
 
         restored.recovery().recover(new RecoveryPeriod(began, Instant.now()), "alice");
         restored.awaitIdle(Await.LIMIT);
@@ -259,7 +249,7 @@ class HeldWorkIT {
         before.close();
         warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
         var hold = Pattern.compile("(?s)Hold the delayed events.*?```sql\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/operations/backup.md")));
+                .matcher(Files.readString(Path.of("../../docs/library/recovery.md")));
         assertThat(hold.find()).isTrue();
         warehouse.execute(hold.group(1));
         warehouse.moveToNewBroker();

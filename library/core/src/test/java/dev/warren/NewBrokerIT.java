@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows the procedures of docs/operations/backup.md for a broker that lacks a service's events. */
+/** Follows the procedures of docs/library/recovery.md for a broker that lacks a service's events. */
 @Tag("slow")
 class NewBrokerIT {
 

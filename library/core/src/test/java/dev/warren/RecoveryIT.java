@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows the procedures of docs/operations/backup.md for a database that has gone back in time. */
+/** Follows the procedures of docs/library/recovery.md for a database that has gone back in time. */
 @Tag("slow")
 class RecoveryIT {
 

@@ -1,15 +1,14 @@
 package dev.warren;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.local.Await;
-import dev.warren.messaging.recovery.QueueReport;
+import dev.warren.messaging.database.Sql;
+import dev.warren.messaging.recovery.RestoreReport;
 import dev.warren.saga.ReplyMatching;
 import dev.warren.saga.SagaDefinition;
-import dev.warren.saga.SagaReport;
-import dev.warren.saga.SagaStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,13 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows "Restore your own service" in docs/operations/backup.md, with its program. */
+/** Follows "Restore a service" in docs/library/recovery.md. */
 @Tag("slow")
-@ResourceLock("Billing.service")
 class RestoreExampleIT {
 
     record Order(String id) {}
@@ -60,7 +57,6 @@ class RestoreExampleIT {
     private final Warehouse warehouse = new Warehouse();
 
     private final List<String> atStock = new CopyOnWriteArrayList<>();
-    private final String from = Instant.now().minus(Duration.ofHours(1)).toString();
     private final WarrenBuilder stock = other("stock")
             .publishes(Reserved.class)
             .on(Reserve.class, (it, transaction) -> {
@@ -69,9 +65,7 @@ class RestoreExampleIT {
             })
             .on(Release.class, (it, transaction) -> atStock.add("release " + it.id()));
 
-    RestoreExampleIT() throws Exception {
-        Billing.service = this::billing;
-    }
+    RestoreExampleIT() throws Exception {}
 
     private WarrenBuilder billing() {
         return Warren.service("billing")
@@ -121,16 +115,14 @@ class RestoreExampleIT {
         }
         warehouse.restoreOld(backup);
 
-        List<SagaReport> sagas = billing().inspectSagas(snapshot);
-        assertThat(sagas)
-                .map(SagaReport::key, SagaReport::status)
-                .containsExactly(tuple("compensated", SagaStatus.RUNNING), tuple("new", SagaStatus.NOT_STARTED));
-        assertThat(sagas.getFirst().toString())
-                .startsWith("CANCEL order compensated (RUNNING): [billing.release.v1 at");
-        assertThat(sagas.getLast().toString()).startsWith("COMPARE order new (NOT_STARTED): [billing.reserve.v1 at");
-        // The queues are kept, as if they were marked KEEP.
-        cancel(snapshot, "compensated");
-        finish(snapshot);
+        Warren restored = warehouse.start(billing());
+        RestoreReport plan = restored.recovery().planRestore(snapshot);
+        assertThat(plan.actions())
+                .filteredOn(it -> it.startsWith("Cancel"))
+                .containsExactly("Cancel saga order compensated, which had failed");
+        assertThat(plan.toString()).contains("Compare saga order new (NOT_STARTED) with", "[billing.reserve.v1 at");
+        assertThat(warehouse.texts("select status from warren_sagas")).containsExactly("RUNNING", "RUNNING");
+        recoverAndDismiss(restored, snapshot);
         participant.awaitIdle(Await.LIMIT);
 
         assertThat(warehouse.texts("select key || ' ' || status from warren_sagas where status <> 'NOT_STARTED'"))
@@ -156,9 +148,7 @@ class RestoreExampleIT {
         billing.close();
         warehouse.restoreOld(backup);
 
-        assertThat(billing().inspectSagas(snapshot)).singleElement().asString().startsWith("CANCEL order late");
-        cancel(snapshot, "late");
-        finish(snapshot);
+        recoverAndDismiss(warehouse.start(billing()), snapshot);
         warehouse.start(stock).awaitIdle(Await.LIMIT);
 
         assertThat(atStock).containsExactly("reserve late", "release late");
@@ -204,17 +194,77 @@ class RestoreExampleIT {
         publish(shop, new Ordered("second"));
         warehouse.restoreOld(backup);
 
-        run("inspect", snapshot);
-        for (QueueReport queue : billing().inspectQueues()) {
-            if (queue.mayPurge()) {
-                warehouse.add(new BrokerSetup(warehouse.vhost)).channel().queuePurge(queue.queue());
-            }
-        }
-        finish(snapshot);
+        Warren restored = warehouse.start(billing());
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> restored.recovery().planRestore(Instant.now().plusSeconds(60)))
+                .withMessageContaining("the time of the backup");
+        restored.recovery().recoverRestore(snapshot, "alice");
+        recoverAndDismiss(restored, snapshot);
 
         assertThat(warehouse.done())
                 .containsSubsequence("first", "second")
                 .containsExactlyInAnyOrder("first", "second", "invoice first", "invoice second");
+    }
+
+    @Test
+    void an_undone_event_leaves_the_queue_and_a_complete_recovery_closes_the_gap() throws Exception {
+        WarrenBuilder service = warehouse
+                .stock()
+                .publishes(Invoiced.class)
+                .handler(
+                        "invoices",
+                        Invoiced.class,
+                        handler -> handler.transactional((it, transaction) -> Workshop.store(transaction, it.id())));
+        Warren before = warehouse.start(service);
+        warehouse.awaitExchanges(2);
+        Instant snapshot = Instant.now();
+        TableBackup backup = TableBackup.of(warehouse.database);
+        before.pause("invoices");
+        before.transact(it -> {
+            before.publish(it, new Invoiced("undone"));
+            return true;
+        });
+        var channel = warehouse.add(new BrokerSetup(warehouse.vhost)).channel();
+        await().until(() -> channel.messageCount("stock.handler.invoices.events") == 1);
+        before.close();
+        warehouse.publish(new Warehouse.Arrived("queued"));
+        warehouse.restoreOld(backup);
+
+        Warren restored = warehouse.start(service);
+        RestoreReport report = restored.recovery().recoverRestore(snapshot, "alice");
+
+        assertThat(report.closesGap()).as("%s", report).isTrue();
+        warehouse.awaitNoGap(restored);
+        assertThat(warehouse.done()).containsExactly("queued");
+        assertThat(restored.recovery().recoverRestore(snapshot, "alice").actions())
+                .isEmpty();
+    }
+
+    @Test
+    void a_delayed_event_that_had_started_a_saga_becomes_a_dead_letter() throws Exception {
+        warehouse.start(stock).close();
+        Warren billing = warehouse.start(billing().publishes(Requested.class));
+        warehouse.awaitExchanges(1);
+        Instant snapshot = Instant.now();
+        billing.transact(it -> {
+            billing.publishAt(Instant.now().plusMillis(100), it, new Requested("renewal"));
+            // It must not be sent before the backup has it.
+            return Sql.update(
+                    it, "update outbox set said_at = now() + interval '1 day', claimed_at = now() + interval '1 hour'");
+        });
+        TableBackup backup = TableBackup.of(warehouse.database);
+        warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '30 seconds'");
+        await().until(() -> !warehouse.texts("select key from warren_sagas").isEmpty());
+        billing.awaitIdle(Await.LIMIT);
+        billing.close();
+        warehouse.restoreOld(backup);
+        warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
+
+        recoverAndDismiss(warehouse.start(billing().publishes(Requested.class)), snapshot);
+
+        assertThat(warehouse.texts("select type from dead_letters")).containsExactly("stock.requested.v1");
+        assertThat(warehouse.texts("select routing_key from outbox")).isEmpty();
+        assertThat(warehouse.texts("select key from warren_sagas")).isEmpty();
     }
 
     private static void publish(Warren shop, Object event) throws Exception {
@@ -225,17 +275,13 @@ class RestoreExampleIT {
         shop.awaitIdle(Await.LIMIT);
     }
 
-    private void finish(Instant snapshot) throws Exception {
-        run("recover", snapshot);
-        run("finish", snapshot);
-        assertThat(warehouse.texts("select action from warren_console_audit")).contains("DISMISSED");
-    }
+    /** The gap stays open for a saga that has to be compared, and for a type of which the journal has no event. */
+    private void recoverAndDismiss(Warren restored, Instant snapshot) throws Exception {
+        RestoreReport report = restored.recovery().recoverRestore(snapshot, "alice");
 
-    private static void cancel(Instant snapshot, String key) throws Exception {
-        Restore.main(new String[] {"cancel", snapshot.toString(), "order", key});
-    }
-
-    private void run(String step, Instant snapshot) throws Exception {
-        Restore.main(new String[] {step, snapshot.toString(), from});
+        assertThat(report.closesGap()).isFalse();
+        assertThat(warehouse.texts("select action from warren_console_audit")).contains("RECOVERY_COMPLETED");
+        restored.recovery().dismiss(restored.recovery().gap().orElseThrow().id(), "alice");
+        restored.awaitIdle(Await.LIMIT);
     }
 }

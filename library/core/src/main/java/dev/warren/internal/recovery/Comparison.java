@@ -254,7 +254,7 @@ final class Comparison {
             tally.warnings()
                     .add(warning.formatted(event.subscriber().recipient().label(), since.get(event.subscriber())));
         }
-        if (undone != null && event.isPublishedBy(context.service())) {
+        if (undone != null && !(selection instanceof RestoreSelection) && event.isPublishedBy(context.service())) {
             tally.warnings()
                     .add(("The service has published missing events of type %s itself. If its database was restored,"
                                     + " those from after the backup describe lost work")

@@ -214,8 +214,8 @@ public final class GapWatch implements RestoreStatus {
                     add options=-c%20warren.disposable=on to its JDBC URL.\s""";
         };
         return held + Schema.of(context.database()).resolve("""
-                Recover or dismiss the gap in the console or with Warren.recovery(). After a restore, follow the \
-                manual's procedure, which leaves out undone events. To give up all earlier events, as with a new \
+                Recover or dismiss the gap in the console or with Warren.recovery(). After a restore, use \
+                recoverRestore, which leaves out undone events. To give up all earlier events, as with a new \
                 database in development, run: update /*warren.*/warren_markers set ignored_until = now()""");
     }
 

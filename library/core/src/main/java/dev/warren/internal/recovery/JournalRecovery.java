@@ -8,33 +8,78 @@ import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryPeriod;
+import dev.warren.messaging.recovery.RestoreReport;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Recovery} by comparing the journal with the database. Thread-safe. */
 public final class JournalRecovery implements Recovery {
 
     private static final int MOST_FORECAST = 1_000;
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(30);
+    private static final RestoreReport NO_GAP =
+            new RestoreReport(List.of(), List.of("No gap is open, so there is nothing to recover"), true);
 
     private final RecoveryContext context;
     private final GapWatch watch;
     private final Trial trial;
     private final Instant startedAt;
+    private volatile @Nullable RestoredSagas sagas;
 
     public JournalRecovery(RecoveryContext context, GapWatch watch, Trial trial) {
         this.context = context;
         this.watch = watch;
         this.trial = trial;
         startedAt = context.clock().instant();
+    }
+
+    /** Call it before the service starts. The sagas publish through parts that are created after this one. */
+    public void useSagas(RestoredSagas restored) {
+        sagas = restored;
+    }
+
+    @Override
+    public RestoreReport planRestore(Instant snapshot) throws SQLException, IOException, InterruptedException {
+        RestorePlan plan = plan(snapshot);
+        if (plan == null) {
+            return NO_GAP;
+        }
+        Tally events = plan.comparison().count();
+        return plan.report(events, List.of(), plan.isComplete(events));
+    }
+
+    @Override
+    public RestoreReport recoverRestore(Instant snapshot, String actor)
+            throws SQLException, IOException, InterruptedException {
+        requireActor(actor);
+        RestorePlan plan = plan(snapshot);
+        return plan == null ? NO_GAP : new RestoreRun(context, watch, Objects.requireNonNull(sagas), plan, actor).run();
+    }
+
+    /** Returns null if no gap is open. */
+    private @Nullable RestorePlan plan(Instant snapshot) throws SQLException, IOException, InterruptedException {
+        watch.awaitDecision(FIRST_CHECK);
+        MarkerRow row = context.row().orElse(null);
+        if (row != null && row.gap() != null) {
+            return new RestorePlan(context, watch, Objects.requireNonNull(sagas), row, snapshot);
+        }
+        // A dismissal ends the hold only at the next check, so the hold alone does not show a gap that is still to come.
+        if (watch.marker() == null && watch.holdsQueues()) {
+            throw new IOException("the service has not compared its database with the broker yet");
+        }
+        return null;
     }
 
     @Override

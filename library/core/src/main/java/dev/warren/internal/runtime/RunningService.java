@@ -38,7 +38,6 @@ import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.deadletters.DeadLetters;
-import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.registry.Profile;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -75,7 +74,7 @@ public final class RunningService {
     public final InstanceDeclarations instances;
     public final JdbcDeadLetters deadLetters;
     public final HeartbeatRegistry registry;
-    public final Recovery recovery;
+    public final JournalRecovery recovery;
     public final UnconsumedQueues unconsumedQueues;
     final RetryQueueMigration retryQueues;
     final StrandedRetries strandedRetries;

@@ -27,6 +27,33 @@ public interface Recovery {
     record Result(Map<String, Long> deliveredByHandler, List<String> warnings) {}
 
     /**
+     * Returns what {@link #recoverRestore} would do now, and what it would leave to the operator. It changes nothing,
+     * runs no handler, and throws as that method does.
+     */
+    RestoreReport planRestore(Instant snapshot) throws SQLException, IOException, InterruptedException;
+
+    /**
+     * Repairs a service whose database was restored. Call it on one instance, after {@link
+     * dev.warren.Warren#awaitBroker}, while the service holds its work. It cancels the sagas that had provably failed,
+     * parks the delayed events that had started a saga, and delivers the missing events in the journal's order. It leaves
+     * out the service's own events from the lost period, and removes them from its queues.
+     *
+     * <p>It blocks until the events are handled, or their handlers have made no progress for a minute. It then closes the
+     * gap, unless events are unknown or sagas have to be compared. It does nothing if no gap is open.
+     *
+     * <p>After a failure or a crash, call it again. Each event takes effect once, although a non-transactional handler
+     * can then run twice. The audit log gets {@code RECOVERED}, and {@code RECOVERY_COMPLETED} when the events are handled.
+     *
+     * @param snapshot the time to which the database was restored
+     * @param actor who has decided it, for the audit log
+     * @throws IllegalArgumentException if the database cannot be that of the snapshot
+     * @throws IllegalStateException if the gap is not that of a restore, another database uses the queues, or this
+     *     instance lacks a saga or an erasure rule. Nothing is changed then
+     * @throws IOException if the broker or the journal is unavailable
+     */
+    RestoreReport recoverRestore(Instant snapshot, String actor) throws SQLException, IOException, InterruptedException;
+
+    /**
      * Compares the journal with the database, and changes nothing. A long journal can take minutes.
      *
      * @return empty if no gap is open; the journal is not read then
@@ -97,7 +124,7 @@ public interface Recovery {
      * They run as for a new event, so they may repeat an email, and they publish their events again with new ids.
      * Held queues are released after the delivery, and delayed events and deadlines when its events are handled.
      * Unlike the recovery of a period, it delivers ordered events that come too late, and leaves out the events from
-     * before a handler was added. If the service consumes a type that a restored service publishes, recover periods.
+     * before a handler was added. After a restore, call {@link #recoverRestore} instead.
      *
      * @param actor who has decided it, for the audit log
      * @return false if this gap is closed or has grown; call {@link #gap} again

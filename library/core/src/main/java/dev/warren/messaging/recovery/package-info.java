@@ -1,10 +1,10 @@
 /**
  * Notices that the database and the broker have different histories, and recovers missing events from the journal.
  *
- * <p>The manual has the steps of a restore. This page has the rarer cases. The <em>snapshot</em> is the time to which a
- * database was restored. The <em>restored types</em> are those that a restored service publishes. Their events from
- * after the snapshot are <em>undone</em>: they describe work that the database no longer has. Run SQL as the tables'
- * owner, with their schema in the {@code search_path}.
+ * <p>{@link dev.warren.messaging.recovery.Recovery#recoverRestore} repairs a service after a restore. This page has the
+ * rarer cases. The <em>snapshot</em> is the time to which a database was restored. The <em>restored types</em> are those
+ * that a restored service publishes. Their events from after the snapshot are <em>undone</em>: they describe work that
+ * the database no longer has. Run SQL as the tables' owner, with their schema in the {@code search_path}.
  *
  * <h2>The time of the snapshot</h2>
  *
@@ -32,13 +32,11 @@
  *   <li>A saga that sent no command after the snapshot is not listed, so find its cancellation in the old database or
  *       in your logs.
  *   <li>Recovered events are handled in the journal's order if one instance runs and its handlers have the default
- *       options. If a handler of compensations has a name or its own threads, pause it before the start, with
- *       {@code insert into warren_pauses values ('billing', 'HANDLER', 'alice', null, now())}. Delete that row when the
- *       other queues are empty, while the recovery still waits.
- *   <li>If an event type acts as a deadline, recover it last, in its own period.
+ *       options. If a handler of compensations has a name or its own threads, pause it in the console first. Resume it
+ *       when the other queues are empty. Do the same for the handler of another service's event that acts as a deadline.
  *   <li>Ordered events can wait for an earlier one during the recovery. Skip that only if it is lost or undone.
  *   <li>A restore loses the retries of types that the journal does not keep. If the old database is readable, copy them
- *       as below, and do not ask their publishers for them. Treat them like the messages of a queue that you kept.
+ *       as below, and do not ask their publishers for them.
  * </ul>
  *
  * <pre>{@code
@@ -53,7 +51,7 @@
  * <ul>
  *   <li>Every listed saga can have gone another way. Compare its steps with its participants' data, not only its
  *       status.
- *   <li>For a saga that you cancelled, undo each step that is still in effect, but no compensation. Check its awaited
+ *   <li>For a saga that was cancelled, undo each step that is still in effect, but no compensation. Check its awaited
  *       step, which is compensated even if it was refused.
  *   <li>For another saga that was {@code NOT_STARTED}, repeat its lost request. If it has then started, undo the
  *       duplicates. Otherwise finish it by hand.
@@ -61,28 +59,31 @@
  *       them with the old database or their participants. Once those from the backup have ended, also compare those of
  *       {@code select saga, key from warren_sagas where history like '%a restore has undone%'}.
  *   <li>A restored participant can have answered differently. Compare its data with each saga that its owner lists.
- *   <li>The messages of a kept queue were handled before the recovered events. So can a compensation whose command is
- *       retried or parked, or whose service you did not stop. Compare their subjects with the publisher's data. Remove
- *       the effects of cancelled sagas and of undone events, and those of the events that they have caused.
- *   <li>If a recovered handler has scheduled a delayed event that you deleted, cancel the new event. Finish the work of
- *       a deleted event by hand only if its saga instance does not exist, and for each occurrence if it recurs.
- *   <li>A delayed event that has started a saga through other events must be deleted too. The work of a deleted event
- *       includes what other restored handlers would have done for it.
+ *   <li>A compensation can be handled before its command if that is retried or parked, or if its service was not
+ *       stopped. Compare such subjects with the publisher's data.
+ *   <li>A delayed event is parked only if the journal leads from it to a saga's command, within the service. If a
+ *       recovered handler has scheduled such an event again, cancel the new one. Later occurrences of a recurring event
+ *       that fell into the lost period are not repeated.
  *   <li>The seconds around the snapshot are uncertain, so compare the effects of the restored types there. If a result
  *       left out events whose work "seems undone", compare that whole period, and publish the missing ones again.
  *   <li>Other services have handled the undone events, and get new ones from the repeated work. Inform their owners.
  * </ul>
  *
- * <p>The gap should now count only undone events, so dismiss it, and do not recover it. A forecast of the restored
- * types from the snapshot until now counts them in its warnings. If the gap's first event is older than the snapshot,
- * recover from an earlier time. If its count stays higher for a few minutes, you have missed a type. If the backup has
- * rows from after the snapshot, recover again with the real time.
- *
  * <h2>Several restored services</h2>
  *
- * <p>Finish each step in all services before you begin the next, because a late purge would remove new events. Each
- * type's period ends at its publisher's snapshot, and begins at least an hour before the earliest snapshot. If
- * {@code billing} and {@code shop} are restored, and {@code bank} is not, {@code billing} has three periods:
+ * <p>{@code recoverRestore} takes the events of all other services as valid. If a service consumes those of another
+ * restored service, recover periods instead, and finish each step in all services before you begin the next:
+ *
+ * <ol>
+ *   <li>While all are stopped, purge the queues that {@link dev.warren.WarrenBuilder#inspectQueues} allows, and save the
+ *       result of {@link dev.warren.WarrenBuilder#inspectSagas}.
+ *   <li>Start them. They hold their work. Call {@code cancelOrPreventSaga} for each instance that must be cancelled.
+ *   <li>Recover the periods, compare the sagas, and dismiss the gaps.
+ * </ol>
+ *
+ * <p>Each type's period ends at its publisher's snapshot. It begins at least an hour before the earliest snapshot and the
+ * oldest purged message. If {@code billing} and {@code shop} are restored, and {@code bank} is not, {@code billing} has
+ * three periods:
  *
  * <pre>{@code
  * recovery.recover(new RecoveryPeriod(from, Instant.now()), Set.of("bank.paid.v1"), "alice");
@@ -97,6 +98,7 @@
  *       after its consumer's. Publish it again.
  *   <li>A restored publisher's new events can overtake the lost ones. They also reuse sequence numbers, so a decider
  *       ignores them. It reports {@code SEQUENCE_REUSED} only if the instance has recently seen the subject.
+ *   <li>A delayed event that has already started a saga starts it again after the dismissal. Undo the duplicates.
  *   <li>A period cannot select a publisher. If a restored service and another one publish the same type, recover it
  *       until now, and correct the effects of its undone events by hand.
  * </ul>
