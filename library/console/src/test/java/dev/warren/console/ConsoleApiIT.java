@@ -281,6 +281,8 @@ class ConsoleApiIT {
             POST | period/recover?from=yesterday           | {} | 400 | from must be a time such as
             POST | period/recover?from=2026-01-02T00:00:00Z&to=2026-01-01T00:00:00Z | {} | 400 | must not be after
             POST | period/recover?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z&types=a.b.v1,c.d.v1 | {} | 400 | but were [a.b.v1, c.d.v1]
+            POST | restore/plan                            | {} | 400 | snapshot is required
+            POST | restore/recover?snapshot=2026-01-01T00:00:00Z | {} | 200 | there is nothing to recover
             GET  | gap                                     |    | 404 | No gap is open
             POST | gap/0198c0de-0000-7000-8000-000000000001/recover | {} | 409 | closed or has grown
             """)

@@ -7,6 +7,7 @@ import dev.warren.internal.connections.Failures;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Recovery;
 import dev.warren.messaging.recovery.RecoveryPeriod;
+import dev.warren.messaging.recovery.RestoreReport;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,6 +22,8 @@ final class GapRoutes {
             new Route("POST gap/forecast", GapRoutes::forecast),
             new Route("POST period/forecast", call -> ofPeriod(call, false), "from", "to", "handler", "types"),
             new Route("POST period/recover", call -> ofPeriod(call, true), "from", "to", "handler", "types"),
+            new Route("POST restore/plan", call -> ofRestore(call, false), "snapshot"),
+            new Route("POST restore/recover", call -> ofRestore(call, true), "snapshot"),
             new Route("POST gap/{id}/recover", call -> done(recovery(call).recover(call.id(), call.actor()))),
             new Route("POST gap/{id}/dismiss", call -> done(recovery(call).dismiss(call.id(), call.actor()))));
 
@@ -71,6 +74,19 @@ final class GapRoutes {
                     types == null
                             ? recovery(call).forecast(period)
                             : recovery(call).forecast(period, types));
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw Problem.invalid(Failures.describe(e));
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static RestoreReport ofRestore(Call call, boolean recovers) throws SQLException, InterruptedException {
+        Instant snapshot = time(call, "snapshot");
+        try {
+            return recovers
+                    ? recovery(call).recoverRestore(snapshot, call.actor())
+                    : recovery(call).planRestore(snapshot);
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw Problem.invalid(Failures.describe(e));
         } catch (IOException e) {

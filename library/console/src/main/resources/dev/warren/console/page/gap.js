@@ -10,10 +10,39 @@ export const gapCard = (source, summary, mayChange) => card("Events may be missi
   h("ul", {class: "rows"}, h("li", {class: "bad"}, icon("alert"), h("div", null, summary,
     mayChange && detail(forecastWarning("each of the first missing events"))))),
   mayChange && h("div", {class: "actions"},
-    button("Forecast and recover", waiting(() => recover(source)), "primary"),
+    button("Recover after a restore", () => planRestore(source), isRestore(summary) ? "primary" : ""),
+    button("Forecast and recover", waiting(() => recover(source)), isRestore(summary) ? "" : "primary"),
     button("Dismiss", waiting(() => dismiss(source)))));
 
 const REPEATS = "Their handlers run as for new events. If they have run before, they may repeat emails and other calls.";
+
+const isRestore = (summary) => summary.startsWith("RESTORED");
+
+const planRestore = (source) => ask({
+  title: "Recover after a restore",
+  text: "Warren first shows what it will do. If you have also restored a service whose events this one consumes, recover periods instead.",
+  fields: field("Time of the backup, with the time zone", "snapshot", {required: true, placeholder: "2026-11-21T08:00:00Z"}),
+  confirm: "Show the plan",
+  async perform({snapshot}, {isOpen}) {
+    const plan = await source.planRestore(snapshot.trim());
+    if (isOpen()) recoverRestore(source, snapshot.trim(), plan);
+  },
+});
+
+const recoverRestore = (source, snapshot, plan) => ask({
+  title: "Carry out this plan?",
+  text: REPEATS,
+  fields: restoreReport("Warren will do this", plan),
+  confirm: "Recover",
+  wide: true,
+  perform: async () => restoreReport("Warren has done this", await source.recoverRestore(snapshot)),
+});
+
+const restoreReport = (title, {actions, forOperator}) =>
+  h("div", {class: "fields"}, titledList("good", title, actions), titledList("warn", "Left to you", forOperator));
+
+const titledList = (tone, title, lines) =>
+  lines.length > 0 && notice(tone, h("strong", null, title), h("ul", null, lines.map((it) => h("li", null, it))));
 
 export const periodButton = (source) => button("Recover a period", () => ask({
   title: "Recover a period",

@@ -49,6 +49,8 @@ export function consoleSource(get, post) {
       recover: (id) => post(`gap/${id}/recover`),
       forecastPeriod: (period) => post("period/forecast", period),
       recoverPeriod: (period) => post("period/recover", period),
+      planRestore: (snapshot) => post("restore/plan", {snapshot}),
+      recoverRestore: (snapshot) => post("restore/recover", {snapshot}),
       dismiss: (id) => post(`gap/${id}/dismiss`),
     },
 
