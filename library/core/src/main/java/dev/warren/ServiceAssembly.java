@@ -268,6 +268,7 @@ final class ServiceAssembly {
                         () -> health(parts, repeats), engine::isReady, path::isAlive, engine.lifecycle()::stop),
                 new ServiceWaits(parts.consumers, keepAlive, pending, sagas.pendingCalls, service.beforeAwaitIdle));
         sagas.table.watch(parts.gaps::hasGap);
+        parts.recovery.useSagas(sagas.restored(sagaOutput));
         parts.unconsumedQueues.add(service.routing.watchedQueues);
         Commands<Command, StoredSaga> commands = commands(path);
         instances.observe((transaction, peers) -> sagas.runningCalls.repeatOrphaned(transaction, commands::submit));
