@@ -15,7 +15,7 @@ import java.util.Set;
 /** The data format of this code and of the local shop's databases, by which an owner finds their upgrade steps. */
 public final class DataFormat {
 
-    public static final int CURRENT = 17;
+    public static final int CURRENT = 18;
 
     /** The script {@code shop} runs the same query on a server. */
     private static final String QUERY = "deploy/postgres/data-format.sql";

@@ -44,6 +44,7 @@ class DataFormatIT {
             new Stage("22", "23", "16"),
             // An upgrade that has not finished.
             new Stage("22", "24", "16"),
+            new Stage("22", "25", "17"),
             new Stage("latest", "latest", String.valueOf(DataFormat.CURRENT)));
 
     private Home home;
