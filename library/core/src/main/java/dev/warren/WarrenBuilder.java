@@ -440,8 +440,9 @@ public final class WarrenBuilder {
      * transaction. That costs a query for each event that may be erased. The journal cannot be erased; see
      * {@link Event#journal()}.
      *
-     * <p>An event is about the person if that is its subject, or its only UUID. The start is refused if a class has
-     * a UUID besides its subject, or the person's id is not a UUID. Use {@link #erasesSubjectOn(Class, Class...)} then.
+     * <p>An event is about the person who is its subject, or whose UUID is the only one in a message without a
+     * subject. The start is refused if a class has a UUID besides its subject, or the person's id is not a UUID. Use
+     * {@link #erasesSubjectOn(Class, Class...)} then.
      *
      * <p>The commands, replies and compensations of a saga with steps are never dropped. Their dead letters stay, with
      * a warning, until they are resolved and their retention ends. A decider gets every event.

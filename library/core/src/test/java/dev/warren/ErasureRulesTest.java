@@ -10,6 +10,7 @@ import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -167,6 +168,31 @@ class ErasureRulesTest {
 
         assertThat(erasesAnn("library.reviewed.v1", ANN, BOB)).isTrue();
         assertThat(erasesAnn("library.reviewed.v1", BOB, ANN)).isFalse();
+    }
+
+    @Test
+    void an_unknown_event_with_another_subject_stays_although_the_person_is_its_only_uuid() {
+        library.publishes(MemberLeft.class, Reviewed.class).erasesSubjectOn(MemberLeft.class, Reviewed.class);
+        var ofSeller = new BasicProperties.Builder()
+                .headers(Map.of("cloudEvents:subject", Subjects.id("acme").toString()))
+                .build();
+        byte[] body = "{\"seller\":\"acme\",\"buyer\":\"%s\"}".formatted(ANN).getBytes(UTF_8);
+
+        assertThat(scope().includesMessage(ANN, "library.unknown.v1", WireProperties.write(ofSeller), body))
+                .isFalse();
+    }
+
+    @Test
+    void the_subject_is_read_from_within_an_envelope_of_mass_transit() {
+        library.publishes(MemberLeft.class, Reviewed.class).erasesSubjectOn(MemberLeft.class);
+        var envelope = new BasicProperties.Builder()
+                .contentType("application/vnd.masstransit+json")
+                .build();
+        byte[] body = """
+                {"messageId": "%s", "message": {"member": "%s", "text": "Good"}}""".formatted(BOB, ANN).getBytes(UTF_8);
+
+        assertThat(scope().includesMessage(ANN, "library.reviewed.v1", WireProperties.write(envelope), body))
+                .isTrue();
     }
 
     private boolean erasesAnn(String type, UUID member, Object text) {

@@ -125,31 +125,34 @@ public record ErasureScope(
             return true;
         }
         boolean isUnique = reach == Reach.UNIQUE || (reach == Reach.LISTED_OR_UUID && !Subjects.isDerived(person));
-        if (!isUnique || (type != null && !mayInclude(type))) {
+        if (!isUnique) {
+            return false;
+        }
+        var message = StoredMessage.of(properties, body);
+        var subjects = new HashSet<UUID>(message.subjects());
+        readSubject(type, message).ifPresent(subjects::add);
+        boolean isSubject = subjects.contains(person) || subjects.contains(Subjects.id(person.toString()));
+        if (type != null && !mayInclude(type)) {
+            if (isSubject) {
+                warnOfKept(type, message, "its class is not listed");
+            }
             return false;
         }
         // There is no list, or the service has no class for the type.
-        var message = StoredMessage.of(properties, body);
-        if (hasSubject(person, type, message) || namesNoOther(person, message)) {
+        if (isSubject || (subjects.isEmpty() && message.idsInData().equals(Set.of(person)))) {
             return true;
         }
-        log.warn(
-                "Message {} {} contains the UUID of an erased person, but is kept because it may be about somebody"
-                        + " else. If such events must be erased, pass their class to erasesSubjectOn(…)",
-                type,
-                message.properties().getMessageId());
+        warnOfKept(type, message, "it may be about somebody else");
         return false;
     }
 
-    private boolean hasSubject(UUID person, @Nullable String type, StoredMessage message) {
-        var subjects = new HashSet<UUID>(message.subjects());
-        readSubject(type, message).ifPresent(subjects::add);
-        return subjects.contains(person) || subjects.contains(Subjects.id(person.toString()));
-    }
-
-    private static boolean namesNoOther(UUID person, StoredMessage message) {
-        return message.idsInData().equals(Set.of(person))
-                && message.subjects().stream().allMatch(Subjects::isDerived);
+    private static void warnOfKept(@Nullable String type, StoredMessage message, String reason) {
+        log.warn(
+                "Message {} {} names an erased person, but is kept because {}. If such events must be erased, pass"
+                        + " their class to erasesSubjectOn(…)",
+                type,
+                message.properties().getMessageId(),
+                reason);
     }
 
     @Override

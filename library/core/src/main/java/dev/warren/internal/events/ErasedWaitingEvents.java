@@ -2,6 +2,7 @@ package dev.warren.internal.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.internal.support.Privacy;
 import dev.warren.messaging.database.Row;
 import dev.warren.messaging.database.Sql;
 import java.sql.Connection;
@@ -80,7 +81,9 @@ record ErasedWaitingEvents(Erasures erasures) {
         byte[] stored = row.bytes("properties");
         var message = StoredMessage.of(stored, row.bytes("body"));
         String type = String.valueOf(message.properties().getType());
-        return erasures.privacy().mayErase(type)
+        Privacy privacy = erasures.privacy();
+        return !privacy.isImpersonal(type)
+                        && !privacy.endsWith(type)
                         && !erasures.isForSaga(type, message)
                         && erasures.finds(person, publishedAt, type, stored, message.body())
                 ? Optional.of(new Found(row.text("id"), message.properties().getMessageId()))

@@ -7,6 +7,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.codec.ContentTypes;
 import dev.warren.internal.codec.Encodings;
+import dev.warren.internal.support.Versions;
 import io.cloudevents.CloudEvent;
 import io.cloudevents.CloudEventData;
 import java.io.ByteArrayInputStream;
@@ -16,10 +17,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the ids in a message for an erasure. The message may be damaged, so no method throws. */
 public record StoredMessage(BasicProperties properties, byte[] body) {
@@ -31,9 +34,6 @@ public record StoredMessage(BasicProperties properties, byte[] body) {
             ReceivedEvents.OTHER_PREFIX + "subject",
             ReceivedEvents.PREFIX + "subjectid",
             ForeignSubjects.HEADER);
-
-    private static final List<String> SAGA_HEADERS =
-            List.of(CommandKeys.OF_COMMAND, CommandKeys.OF_CAUSE, CommandKeys.OF_ANSWERED);
 
     /** A content header has its weight and the size of the body before the properties. */
     private static final int BEFORE_PROPERTIES = Short.BYTES + Long.BYTES;
@@ -65,13 +65,21 @@ public record StoredMessage(BasicProperties properties, byte[] body) {
         return subjects;
     }
 
-    /** Returns the event as JSON, without the envelope of a structured CloudEvent; or else the body. */
+    /** Returns the event as JSON, without the envelope of a CloudEvent or of MassTransit; or else the body. */
     public byte[] data() {
         return structured()
                 .map(CloudEvent::getData)
                 .map(CloudEventData::toBytes)
                 .or(() -> Encodings.asJson(properties, body))
-                .orElse(body);
+                .orElseGet(this::plainData);
+    }
+
+    private byte[] plainData() {
+        try {
+            return new PlainMessage(properties, body).data();
+        } catch (RuntimeException damagedEnvelope) {
+            return body;
+        }
     }
 
     /** Returns the UUIDs anywhere in the event. */
@@ -80,9 +88,20 @@ public record StoredMessage(BasicProperties properties, byte[] body) {
         return ContentTypes.isStructuredEvent(properties.getContentType()) ? ids(data()) : ids(data(), body);
     }
 
-    /** Returns whether it is the command or compensation of a saga in any service, or was published in reply to one. */
-    boolean isCommandOrReply() {
-        return SAGA_HEADERS.stream().anyMatch(Headers.of(properties)::containsKey);
+    /** Returns whether it is the command or compensation of a saga in any service, or the reply to one. */
+    boolean isCommandOrReply(@Nullable String type) {
+        Map<String, Object> headers = Headers.of(properties);
+        return headers.containsKey(CommandKeys.OF_COMMAND)
+                || headers.containsKey(CommandKeys.OF_ANSWERED)
+                || (headers.containsKey(CommandKeys.OF_CAUSE) && mayBeAwaited(type));
+    }
+
+    /** The handler of a command can publish more than the reply, such as a reminder. */
+    private boolean mayBeAwaited(@Nullable String type) {
+        String awaited = Headers.text(properties, CommandKeys.REPLIES_OF_CAUSE);
+        return type == null
+                || awaited == null
+                || List.of(awaited.split(" ", -1)).contains(Versions.unversioned(type));
     }
 
     /** Returns the name of the handler to which this copy is addressed, or an empty text. */

@@ -73,6 +73,18 @@ class ErasuresIT {
     }
 
     @Test
+    void of_the_events_from_the_handler_of_a_command_only_the_reply_stays() throws SQLException {
+        Map<String, Object> caused =
+                Map.of(CommandKeys.OF_CAUSE, eve.toString(), CommandKeys.REPLIES_OF_CAUSE, "welcome person.greeted");
+        letter("reply", "person.greeted.v2", caused, ada.toString());
+        letter("reminder", "person.reminded.v1", caused, ada.toString());
+
+        erase(ada);
+
+        assertThat(tables.texts("select message_id from dead_letters")).containsExactly("reply");
+    }
+
+    @Test
     void an_id_in_upper_case_counts_too() throws SQLException {
         String id = ada.toString().toUpperCase(Locale.ROOT);
         letter("in the body", "person.v1", "", id);
