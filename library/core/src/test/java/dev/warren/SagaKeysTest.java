@@ -25,6 +25,27 @@ class SagaKeysTest {
 
     record Account(AccountId id, String tenant) {}
 
+    record Sale(String tenant, String number) {}
+
+    @Event("shop.voided.v1")
+    record Voided(String number) {}
+
+    record Checkout(UUID id, UUID customerId) {}
+
+    record Delivery(UUID orderId, String address) {
+        Delivery {
+            if (!address.contains(" ")) {
+                throw new IllegalArgumentException("An address needs a street and a number");
+            }
+        }
+    }
+
+    @Event("shop.checked-out.v1")
+    record CheckedOut(UUID orderId) {}
+
+    @Event("shop.rated.v1")
+    record Rated(UUID purchaseId, UUID customerId) {}
+
     @Event("shop.paid.v1")
     record Paid(UUID paymentId, UUID orderId) {}
 
@@ -59,6 +80,22 @@ class SagaKeysTest {
     }
 
     @Test
+    void the_key_is_also_known_by_the_subject_of_the_sagas_own_events() {
+        var saga = sleeping(Checkout.class, Checkout::id).onSuccess(CheckedOut.class, it -> new CheckedOut(it.id()));
+
+        assertThatStart(saga.cancelsOn(Paid.class)).hasMessageContaining("correlate(Paid.class, Paid::orderId)");
+        assertThatStart(saga.cancelsOn(Shipped.class).cancelsOn(Rated.class)).hasMessageContaining("database");
+    }
+
+    @Test
+    void events_are_checked_even_if_the_data_refuses_made_up_values() {
+        var saga = sleeping(Delivery.class, Delivery::orderId);
+
+        assertThatStart(saga.cancelsOn(Paid.class)).hasMessageContaining("correlate(Paid.class, Paid::orderId)");
+        assertThatStart(saga.cancelsOn(Shipped.class)).hasMessageContaining("database");
+    }
+
+    @Test
     void a_subject_that_never_has_the_text_of_the_key_is_refused() {
         assertThatStart(sleeping(Account.class, Account::id).cancelsOn(Closed.class))
                 .hasMessageContaining("correlate(Closed.class");
@@ -67,6 +104,13 @@ class SagaKeysTest {
         assertThatStart(sleeping(Account.class, it -> it.tenant() + "/" + it.id().value())
                         .cancelsOn(Closed.class))
                 .hasMessageContaining("correlate(Closed.class");
+    }
+
+    @Test
+    void a_subject_that_is_only_a_part_of_the_key_is_refused() {
+        assertThatStart(sleeping(Sale.class, it -> it.tenant() + "/" + it.number())
+                        .cancelsOn(Voided.class))
+                .hasMessageContaining("correlate(Voided.class");
     }
 
     @Test

@@ -79,25 +79,32 @@ class SagaRepliesIT {
     @Event("workshop.revoked.v1")
     record Revoked(String request, Reference reference) {}
 
+    @Event("workshop.disputed.v1")
+    record Disputed(String dispute, Reference reference) {}
+
     record Reference(String value) {}
 
     @Test
     void an_event_with_the_key_of_an_active_instance_in_another_field_is_a_dead_letter() throws Exception {
         var saga = saga("order")
                 .step("pay", s -> s.completesOn(Settled.class).noTimeout())
-                .cancelsOn(Revoked.class);
-        Warren warren = workshop.start(service(workshop, saga).publishes(Settled.class, Revoked.class));
+                .cancelsOn(Revoked.class)
+                .cancelsOn(Disputed.class)
+                .correlate(Disputed.class, Disputed::reference);
+        Warren warren = workshop.start(service(workshop, saga).publishes(Settled.class, Revoked.class, Disputed.class));
         start(warren, saga, new Order("a", null));
         start(warren, saga, ORDER);
 
         workshop.publish(
-                new Settled("payment", "a", 1),
+                new Settled("payment", "4711", 1),
+                new Disputed("dispute", new Reference("a")),
                 new Revoked("request", new Reference("a")),
                 new Settled("early", "its amount is a key by chance", 4711));
         warren.awaitIdle(Await.LIMIT);
 
-        assertThat(workshop.awaitDeadLetters(2))
+        assertThat(workshop.awaitDeadLetters(3))
                 .anyMatch(it -> it.reason().contains("correlate(Settled.class"))
+                .anyMatch(it -> it.reason().contains("correlate(Disputed.class"))
                 .anyMatch(it -> it.reason().contains("correlate(Revoked.class"));
         start(warren, saga, new Order("early", null));
         awaitPosition(warren, "order", "early", "COMPLETED");

@@ -313,6 +313,8 @@ public final class SagaDefinition<T> {
      * <p>Without this call, the service does not start if the subject of any other event cannot have the key's text, or
      * if another field is named like the key. To find that out, Warren calls the key's function on made-up data. An event
      * whose subject is the key of no instance becomes a dead letter if another field identifies an active one.
+     *
+     * @param key its result must have the same text as the saga's key, so wrap it in the same id class
      */
     public <E> SagaDefinition<T> correlate(Class<E> event, Function<? super E, ?> key) {
         return with(it -> it.correlations.put(event, value -> key.apply(event.cast(value))));

@@ -4,36 +4,33 @@ import dev.warren.internal.events.Subjects;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds where the events of a saga may have its key, if that is not their subject. Thread-safe. */
+/** Finds where the events of a saga may have its key, if that is not where the saga looks. Thread-safe. */
 final class SagaKeyFields {
 
-    private static final Pattern ID_SUFFIX = Pattern.compile("(^id|^uuid|_id|_uuid|Id|ID|Uuid|UUID)$");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
-    /** @param takesNumbers an amount or a count often equals the number of some instance, which proves nothing */
-    private record Candidate(String field, Function<Object, @Nullable Object> reader, boolean takesNumbers) {}
+    /**
+     * @param source describes the value in an error message
+     * @param takesNumbers an amount or a count often equals the number of some instance, which proves nothing
+     */
+    private record Candidate(String source, Function<Object, @Nullable Object> reader, boolean takesNumbers) {}
 
     private final SagaModel<?> saga;
     private final Events events;
     private final List<Class<?>> matchedBySubject;
     private final Optional<SampleKey> sample;
-    private final Optional<String> keyField;
     private final IdClasses idClasses;
     private final Map<Class<?>, List<Candidate>> candidates = new ConcurrentHashMap<>();
-
-    /** What the key identifies: {@code order} for the field {@code orderId}, and for {@code id} in {@code Order}. */
-    private final String entity;
 
     SagaKeyFields(SagaModel<?> saga, Events events) {
         this.saga = saga;
@@ -43,11 +40,7 @@ final class SagaKeyFields {
                         !saga.starts().containsKey(it) && !saga.correlations().containsKey(it))
                 .toList();
         sample = matchedBySubject.isEmpty() ? Optional.empty() : SampleKey.of(saga);
-        keyField = sample.flatMap(SampleKey::field);
         idClasses = IdClasses.in(List.of(saga.type()));
-        entity = keyField.map(SagaKeyFields::entityOf)
-                .filter(it -> !it.isEmpty())
-                .orElse(entityOf(saga.type().getSimpleName()));
     }
 
     /** @throws IllegalArgumentException if the classes show that an event would miss its instance */
@@ -71,46 +64,53 @@ final class SagaKeyFields {
 
     private void requireKey(Class<?> type, Subjects.Property subject) {
         String event = type.getSimpleName();
-        if (sample.filter(it -> it.differsFrom(subject.type())).isPresent()) {
+        if (sample.isPresent() && sample.get().differsFrom(subject)) {
             throw new IllegalArgumentException(
-                    ("Saga %s would miss each %s, because its subject \"%s\" of type %s never has the text of the saga's"
-                                    + " key. Add correlate(%2$s.class, …) with a function that returns the key")
-                            .formatted(saga.name(), event, subject.name(), subject.type().getSimpleName()));
+                    ("Saga %s would miss each %s, because its subject \"%s\" of type %s does not have the form of a key"
+                                    + " such as %s. Add correlate(%2$s.class, …) with a function that returns the key in that"
+                                    + " form")
+                            .formatted(
+                                    saga.name(),
+                                    event,
+                                    subject.name(),
+                                    subject.type().getSimpleName(),
+                                    sample.get().key()));
         }
-        if (keyField.isEmpty() || entityOf(subject.name()).endsWith(entity)) {
-            return;
-        }
-        // Beside a subject that is named like the key, a field without the suffix is rather a description.
-        boolean needsSuffix = keyField.get().equals(subject.name());
-        for (String field : idFields(type).toList()) {
-            if (entityOf(field).equals(entity) && (!needsSuffix || ID_SUFFIX.matcher(field).find())) {
-                throw new IllegalArgumentException(
-                        ("Saga %s would find the instance for a %s by its subject \"%s\", but \"%s\" is named like the"
-                                        + " saga's key. Add correlate(%2$s.class, %2$s::%4$s), or name the subject there"
-                                        + " if it is the key")
-                                .formatted(saga.name(), event, subject.name(), field));
-            }
+        Optional<String> rival = new KeyNames(saga, events, sample).rivalOf(type, subject.name());
+        if (rival.isPresent()) {
+            throw new IllegalArgumentException(
+                    ("Saga %s would find the instance for a %s by its subject \"%s\", but \"%s\" is named like the"
+                                    + " saga's key. Add correlate(%2$s.class, %2$s::%4$s), or name the subject there"
+                                    + " if it is the key")
+                            .formatted(saga.name(), event, subject.name(), rival.get()));
         }
     }
 
-    /** Returns the texts in an event that could be a key of the saga, each with the name of its field. */
+    /** Returns the texts in an event that could be a key of the saga, each with a description of its source. */
     Map<String, String> possibleKeys(Object event) {
         var keys = new LinkedHashMap<String, String>();
         for (Candidate candidate : candidates.computeIfAbsent(event.getClass(), this::candidatesIn)) {
             Object value = candidate.reader().apply(event);
+            if (value == null || !IdClasses.isId(value.getClass())) {
+                continue;
+            }
             Object plain = Subjects.unwrapped(value);
-            if (value != null
-                    && plain != null
-                    && (candidate.takesNumbers() || !NUMBER.matcher(plain.toString()).matches())) {
-                Stream.concat(Stream.of(value, plain), idClasses.wrappersOf(plain).stream())
-                        .forEach(it -> keys.putIfAbsent(it.toString(), candidate.field()));
+            if (plain != null
+                    && (candidate.takesNumbers()
+                            || !NUMBER.matcher(plain.toString()).matches())) {
+                keys.putIfAbsent(value.toString(), candidate.source());
+                keys.putIfAbsent(plain.toString(), candidate.source());
+                idClasses.wrappersOf(plain).forEach(it -> keys.putIfAbsent(it.toString(), candidate.source()));
             }
         }
         return keys;
     }
 
-    /** If the subject is named like the key, a second id of that kind is another party, as in a transfer. */
     private List<Candidate> candidatesIn(Class<?> type) {
+        Function<Object, ?> correlation = saga.correlations().get(type);
+        if (correlation != null) {
+            return List.of(new Candidate("its key with or without an id class", it -> correlation.apply(it), true));
+        }
         if (!matchedBySubject.contains(type)) {
             return List.of();
         }
@@ -118,23 +118,21 @@ final class SagaKeyFields {
                 .subjectProperty()
                 .map(Subjects.Property::name)
                 .orElse("");
-        boolean isNamedLikeKey = keyField.isPresent() && entityOf(subject).equals(entity);
-        return idFields(type)
-                .filter(it -> it.equals(subject) || !isNamedLikeKey)
-                .map(it -> new Candidate(
-                        it,
-                        Subjects.named(type, it),
-                        it.equals(subject) || entityOf(it).contains(entity)))
-                .toList();
-    }
-
-    private static Stream<String> idFields(Class<?> type) {
-        return Subjects.fields(type)
-                .filter(it -> IdClasses.isId(it.getType()) && !Subjects.isOfJdk(it.getDeclaringClass()))
-                .map(Field::getName);
-    }
-
-    private static String entityOf(String name) {
-        return ID_SUFFIX.matcher(name).replaceFirst("").replace("_", "").toLowerCase(Locale.ROOT);
+        var names = new KeyNames(saga, events, sample);
+        var found = new ArrayList<Candidate>();
+        for (Field field : KeyNames.idFields(type).toList()) {
+            String name = field.getName();
+            // If the subject is named like the key, a second id of that kind is another party, as in a transfer.
+            if (name.equals(subject) || !names.isKey(subject)) {
+                boolean isReference = KeyNames.hasIdSuffix(name) || field.getType() == String.class;
+                found.add(new Candidate(
+                        "its field \"%s\"".formatted(name),
+                        Subjects.named(type, name),
+                        name.equals(subject)
+                                || names.mentionsEntity(name)
+                                || (isReference && !names.mayBeKey(subject))));
+            }
+        }
+        return found;
     }
 }

@@ -73,8 +73,15 @@ record SampleKey(Object key, Map<String, String> ids) {
         return ids.size() == 1 ? ids.keySet().stream().findFirst() : Optional.empty();
     }
 
-    /** Returns whether a subject of this type has another text than the key, even if both have the same id. */
-    boolean differsFrom(Class<?> subjectType) {
+    /** Returns whether the subject is only one part of the key, or has another text even if both have the same id. */
+    boolean differsFrom(Subjects.Property subject) {
+        return (ids.size() > 1 && ids.containsKey(subject.name())) || hasOtherText(subject.type());
+    }
+
+    private boolean hasOtherText(Class<?> subjectType) {
+        if (subjectType.isInstance(key)) {
+            return false;
+        }
         String text = key.toString();
         if (STRICT_TYPES.contains(subjectType)) {
             return !ids.containsValue(text) && IdClasses.convert(text, subjectType) == null;

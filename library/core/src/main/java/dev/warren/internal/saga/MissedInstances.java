@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Finds the events whose subject is the key of no instance, while an active instance has its key elsewhere in them. They
+ * Finds the events that match no instance, but have the key of an active one in another field or form. They
  * would be kept for an instance that never starts. An event that finds its instance costs no statement.
  */
 record MissedInstances(Programs programs) {
@@ -26,7 +26,7 @@ record MissedInstances(Programs programs) {
     /** Free text can be long, and no key is. */
     private static final int LONGEST_KEY = 255;
 
-    private record Source(Class<?> event, String field) {}
+    private record Source(Class<?> event, String description) {}
 
     /** @throws NonRetryableException if an event would miss its instance */
     void check(Connection transaction, Collection<Command> inputs, Map<SagaKey, StoredSaga> loaded)
@@ -60,10 +60,10 @@ record MissedInstances(Programs programs) {
         sources.forEach((key, source) -> {
             if (active.contains(key)) {
                 throw new NonRetryableException(
-                        ("The subject of this %s is the key of no instance of saga %s, but its field \"%s\" identifies an"
-                                        + " active one. Add correlate(%1$s.class, …) with a function that returns the"
-                                        + " saga's key, and redrive the event")
-                                .formatted(source.event().getSimpleName(), key.saga(), source.field()));
+                        ("This %s matches no instance of saga %s, but %s identifies an active one. Use"
+                                        + " correlate(%1$s.class, …) with a function that returns the key in the same"
+                                        + " form as the saga does, and redrive the event")
+                                .formatted(source.event().getSimpleName(), key.saga(), source.description()));
             }
         });
     }

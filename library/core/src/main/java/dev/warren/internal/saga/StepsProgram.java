@@ -43,7 +43,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
 
     /**
      * @param subjects returns the subject of an event
-     * @param possibleKeys returns the texts in an event that could be a key of the saga, each with the name of its field
+     * @param possibleKeys returns the texts in an event that could be a key of the saga, each with its source
      */
     public StepsProgram(
             SagaModel<T> model,
