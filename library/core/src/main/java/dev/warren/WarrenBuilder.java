@@ -188,8 +188,8 @@ public final class WarrenBuilder {
      * {@link #start()} and {@link #check()} refuse a class that lacks such a field. Once this release has started, later
      * ones no longer need the call.
      *
-     * <p>Warren compares the names in the JSON, up to six levels deep. The fields of sealed subtypes and of those in a
-     * class's {@code @JsonSubTypes} count as fields of their supertype. It does not see what your own serializer or
+     * <p>Warren compares the names in the JSON, up to six levels deep. That includes the fields of sealed subtypes, and
+     * of those in a {@code @JsonSubTypes}. It does not see what your own serializer or
      * {@link #codec} writes. The Spring starter infers what an application publishes, so it checks a class that also
      * has a listener only after the service has published such an event.
      *

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Lists the JSON fields that a codec writes for an event class. A nested field has a path such as {@code lines.price},
- * whether or not {@code lines} is a list. An asterisk stands for the key of a map. The fields of all known subtypes
- * count as those of their supertype.
+ * whether or not {@code lines} is a list. An asterisk stands for the key of a map. Each known subtype has its own
+ * paths, such as {@code payment.<Card>} and {@code payment.<Card>.amount}.
  */
 public final class WireFields {
     /** Classes that refer to each other have exponentially many paths. */
@@ -107,22 +107,24 @@ public final class WireFields {
         }
         Accessor accessor = property.accessors().getFirst();
         JavaType declaring = owner.findSuperType(accessor.owner());
-        addValue(TYPES.resolveMemberType(accessor.type(), (declaring == null ? owner : declaring).getBindings()), pathOf);
+        JavaType type = TYPES.resolveMemberType(accessor.type(), (declaring == null ? owner : declaring).getBindings());
+        addValue(property, type, pathOf);
     }
 
-    private void addValue(JavaType type, UnaryOperator<String> pathOf) {
+    private void addValue(Property property, JavaType type, UnaryOperator<String> pathOf) {
         if (type.isMapLikeType()) {
-            addValue(type.getContentType(), name -> pathOf.apply("*") + "." + name);
+            addValue(property, type.getContentType(), name -> pathOf.apply("*") + "." + name);
         } else if (type.isContainerType()) {
-            addValue(type.getContentType(), pathOf);
+            addValue(property, type.getContentType(), pathOf);
         } else if (type.hasRawClass(Optional.class)) {
-            addValue(type.containedTypeOrUnknown(0), pathOf);
+            addValue(property, type.containedTypeOrUnknown(0), pathOf);
         } else if (hasOwnFields(type.getRawClass()) && enclosing.size() < MAX_DEPTH && !enclosing.contains(type)) {
-            var variants = new HashSet<Class<?>>();
-            addWithSubtypes(type.getRawClass(), variants);
             enclosing.push(type);
-            for (Class<?> variant : variants) {
-                addProperties(type.hasRawClass(variant) ? type : TYPES.constructType(variant), pathOf);
+            addProperties(type, pathOf);
+            for (Class<?> subtype : subtypes(property, type.getRawClass())) {
+                String path = pathOf.apply("<" + subtype.getSimpleName() + ">");
+                paths.add(path);
+                addProperties(TYPES.constructType(subtype), name -> path + "." + name);
             }
             enclosing.pop();
         }
@@ -133,14 +135,26 @@ public final class WireFields {
         return !type.isEnum() && EventClass.elements(type).findAny().isPresent();
     }
 
+    private static Set<Class<?>> subtypes(Property property, Class<?> type) {
+        var found = new HashSet<Class<?>>();
+        addWithSubtypes(type, found);
+        property.annotations().forEach(it -> addListed(it, found));
+        found.remove(type);
+        return found;
+    }
+
     private static void addWithSubtypes(Class<?> type, Set<Class<?>> found) {
         if (!type.isEnum() && found.add(type)) {
             Stream.ofNullable(type.getPermittedSubclasses())
                     .flatMap(Stream::of)
                     .forEach(it -> addWithSubtypes(it, found));
-            Stream.ofNullable(type.getAnnotation(JsonSubTypes.class))
-                    .flatMap(it -> Stream.of(it.value()))
-                    .forEach(it -> addWithSubtypes(it.value(), found));
+            Stream.of(type.getAnnotations()).forEach(it -> addListed(it, found));
+        }
+    }
+
+    private static void addListed(Annotation annotation, Set<Class<?>> found) {
+        if (annotation instanceof JsonSubTypes listed) {
+            Stream.of(listed.value()).forEach(it -> addWithSubtypes(it.value(), found));
         }
     }
 

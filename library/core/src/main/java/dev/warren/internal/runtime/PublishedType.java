@@ -3,6 +3,7 @@ package dev.warren.internal.runtime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
  * @param isCertain false if a starter has only inferred that the service publishes a type that it consumes
  */
 public record PublishedType(String name, Class<?> event, List<String> fields, Set<String> removed, boolean isCertain) {
+    private static final Pattern SUBTYPE = Pattern.compile("\\.?<[^>]*>");
 
     /** Returns the fields in the form in which they are recorded. */
     String text() {
@@ -21,8 +23,7 @@ public record PublishedType(String name, Class<?> event, List<String> fields, Se
 
     /** Returns why consumers would miss a value, if an earlier release has published these fields. */
     Optional<String> problem(List<String> earlier) {
-        Set<String> kept = Set.copyOf(fields);
-        List<String> gone = earlier.stream().filter(it -> !kept.contains(it)).toList();
+        List<String> gone = gone(earlier);
         List<String> missing = gone.stream()
                 .filter(it -> !removed.contains(it))
                 .filter(it -> gone.stream().noneMatch(parent -> it.startsWith(parent + ".")))
@@ -42,5 +43,21 @@ public record PublishedType(String name, Class<?> event, List<String> fields, Se
                         first.substring(first.lastIndexOf('.') + 1),
                         event.getSimpleName(),
                         missing.stream().collect(Collectors.joining("\", \"", "\"", "\""))));
+    }
+
+    /** The class of a subtype may have been renamed, so any subtype can stand in for one that no longer exists. */
+    private List<String> gone(List<String> earlier) {
+        Set<String> own = Set.copyOf(fields);
+        Set<String> ofAnySubtype =
+                fields.stream().map(PublishedType::withoutSubtypes).collect(Collectors.toSet());
+        return earlier.stream()
+                .filter(it -> !own.contains(it))
+                .filter(it -> own.contains(it.substring(0, it.lastIndexOf('>') + 1))
+                        || !ofAnySubtype.contains(withoutSubtypes(it)))
+                .toList();
+    }
+
+    private static String withoutSubtypes(String path) {
+        return SUBTYPE.matcher(path).replaceAll("");
     }
 }

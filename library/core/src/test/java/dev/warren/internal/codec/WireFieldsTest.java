@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -52,6 +53,12 @@ class WireFieldsTest {
 
     record Tree(Part root, Tree next) {}
 
+    interface Payment {}
+
+    record Card(String number) implements Payment {}
+
+    record Paid(@JsonSubTypes(@JsonSubTypes.Type(Card.class)) List<Payment> by) {}
+
     record Empty() {}
 
     private static List<String> fields(Class<?> event) {
@@ -86,7 +93,14 @@ class WireFieldsTest {
 
     @Test
     void subtypes_are_followed_until_a_type_contains_itself() {
-        assertThat(fields(Tree.class)).containsExactly("next", "root", "root.parts", "root.weight");
+        assertThat(fields(Tree.class))
+                .containsExactly(
+                        "next", "root", "root.<Group>", "root.<Group>.parts", "root.<Leaf>", "root.<Leaf>.weight");
+    }
+
+    @Test
+    void the_subtypes_that_a_property_lists_are_followed() {
+        assertThat(fields(Paid.class)).containsExactly("by", "by.<Card>", "by.<Card>.number");
     }
 
     @Test
