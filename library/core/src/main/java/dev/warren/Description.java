@@ -211,7 +211,12 @@ final class Description {
             return hosting.contract();
         }
         var writer = new EventWriter(
-                codec, Set.copyOf(routing.destinations.keySet()), routing.frameworkHeaders, routing.marksMapper, onFirstWrite);
+                codec,
+                Set.copyOf(routing.destinations.keySet()),
+                Set.copyOf(consumed),
+                routing.frameworkHeaders,
+                routing.marksMapper,
+                onFirstWrite);
         return events().contract(names(published.stream()), writer, privacy());
     }
 

@@ -284,6 +284,8 @@ class ChangedValuesTest {
         byte[] body = new ObjectMapper().findAndRegisterModules().writeValueAsBytes(sent);
 
         assertThat(read(Times.class, published(), body)).isEqualTo(sent);
+        assertThat(read(Times.class, published(), bytes("{'order':'A','date':253402214400000}")))
+                .hasFieldOrPropertyWithValue("date", Date.from(Instant.parse("9999-12-31T00:00:00Z")));
     }
 
     @Test
@@ -302,16 +304,30 @@ class ChangedValuesTest {
         public ZonedDateTime at = ZonedDateTime.parse("2027-01-01T08:00+09:00[Asia/Tokyo]");
     }
 
+    private static Message writeAndConsume(Object event) {
+        return write(Warren.service("till").consumes(event.getClass()), event, "json");
+    }
+
+    @Test
+    void a_publisher_leaves_the_type_of_a_value_to_the_consumers_class() {
+        var id = new UUID(1, 2);
+
+        assertThat(read(Noted.class, write(new Noted("A", Map.of("a", id), null))))
+                .isEqualTo(new Noted("A", Map.of("a", id.toString()), null));
+        assertThat(read(Times.class, write(new Booked())))
+                .hasFieldOrPropertyWithValue("at", Instant.parse("2026-12-31T23:00:00Z"));
+    }
+
     @Test
     void a_value_that_would_not_come_back_is_not_published() {
         var fitting = new Noted("A", Map.of("a", List.of(1, "b", true)), Timestamp.from(Instant.ofEpochMilli(1)));
 
-        assertThat(read(Noted.class, write(fitting))).isEqualTo(fitting);
-        assertThatThrownBy(() -> write(new Noted("A", Map.of("a", List.of(new UUID(1, 2))), null)))
+        assertThat(read(Noted.class, writeAndConsume(fitting))).isEqualTo(fitting);
+        assertThatThrownBy(() -> writeAndConsume(new Noted("A", Map.of("a", List.of(new UUID(1, 2))), null)))
                 .hasMessageContainingAll("field details", "java.util.UUID", "Declare the type");
-        assertThatThrownBy(() -> write(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
+        assertThatThrownBy(() -> writeAndConsume(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
                 .hasMessageContaining("cut to milliseconds");
-        assertThatThrownBy(() -> write(new Booked())).hasMessageContaining("would lose its zone");
+        assertThatThrownBy(() -> writeAndConsume(new Booked())).hasMessageContaining("would lose its zone");
     }
 
     @Test

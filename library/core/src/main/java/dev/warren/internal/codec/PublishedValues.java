@@ -61,7 +61,11 @@ public final class PublishedValues {
 
     private record Place(Field field, Class<?> type, Risk risk) {}
 
-    public PublishedValues(CheckedCodec codec, Class<?> event) {
+    /**
+     * @param isConsumed whether the service reads this class too. If not, only a subclass is refused, because a consumer's
+     *     own class may expect a UUID as text, or a time without its zone
+     */
+    public PublishedValues(CheckedCodec codec, Class<?> event, boolean isConsumed) {
         this.codec = codec;
         this.event = event;
         List<Class<?>> parts = new EventClass(event).parts();
@@ -69,14 +73,14 @@ public final class PublishedValues {
                 .filter(it -> it != event && !it.isEnum())
                 .filter(it -> (it.getModifiers() & (Modifier.FINAL | Modifier.ABSTRACT)) == 0)
                 .toList();
-        untyped = parts.stream()
-                .flatMap(EventClass::fields)
+        List<Field> readBack =
+                isConsumed ? parts.stream().flatMap(EventClass::fields).toList() : List.of();
+        untyped = readBack.stream()
                 .filter(it -> mentions(it.getGenericType(), PublishedValues::isUntyped))
                 .collect(Collectors.toSet());
         // A mapper or a @JsonFormat of the application decides how much of a time is kept.
         boolean isWarrensMapper = codec.isDefault() && !codec.usesFramework(event, /* isPlain= */ false);
-        times = parts.stream()
-                .flatMap(EventClass::fields)
+        times = readBack.stream()
                 .filter(it -> mentions(it.getGenericType(), PublishedValues::isTime))
                 .filter(it -> isWarrensMapper && !hasFormat(it))
                 .collect(Collectors.toSet());

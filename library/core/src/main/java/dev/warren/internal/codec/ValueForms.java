@@ -37,10 +37,10 @@ record ValueForms(JsonMapping mapper, boolean isSerde) {
     /** Jackson writes seconds with exactly this many decimals. */
     private static final int NANOSECOND_DIGITS = 9;
 
-    /** As milliseconds, these are the years 1973 to 2286. As seconds, they are after the year 5000. */
+    /** As milliseconds, these are the years from 1973 to beyond 9999. As seconds, they are after the year 5000. */
     private static final BigDecimal FIRST_MILLISECOND = new BigDecimal("1e11");
 
-    private static final BigDecimal LAST_MILLISECOND = new BigDecimal("1e13");
+    private static final BigDecimal LAST_MILLISECOND = new BigDecimal("3e14");
 
     boolean allows(Target target, JsonScalar value) {
         JsonFormat.Value format = target.format();

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 public final class EventWriter {
     private final CheckedCodec codec;
     private final Set<Class<?>> plain;
+    private final Set<Class<?>> consumed;
     private final FrameworkHeaders frameworkHeaders;
     private final boolean marksMapper;
     private final Consumer<Class<?>> onFirstWrite;
@@ -27,13 +28,20 @@ public final class EventWriter {
 
     /**
      * @param plain the classes that go to an existing exchange
+     * @param consumed the classes that the service itself reads
      * @param marksMapper whether their messages state that a mapper which the application has set wrote them
      * @param onFirstWrite receives each class once, and must not block
      */
     public EventWriter(
-            CheckedCodec codec, Set<Class<?>> plain, FrameworkHeaders frameworkHeaders, boolean marksMapper, Consumer<Class<?>> onFirstWrite) {
+            CheckedCodec codec,
+            Set<Class<?>> plain,
+            Set<Class<?>> consumed,
+            FrameworkHeaders frameworkHeaders,
+            boolean marksMapper,
+            Consumer<Class<?>> onFirstWrite) {
         this.codec = codec;
         this.plain = plain;
+        this.consumed = consumed;
         this.frameworkHeaders = frameworkHeaders;
         this.marksMapper = marksMapper;
         this.onFirstWrite = onFirstWrite;
@@ -52,7 +60,7 @@ public final class EventWriter {
             byte[] json = ofFramework.isPresent() ? ofFramework.get() : codec.write(event);
             // The consumers of an existing exchange have classes of their own.
             if (!isPlain && !codec.isCustom()) {
-                values.computeIfAbsent(type, it -> new PublishedValues(codec, it))
+                values.computeIfAbsent(type, it -> new PublishedValues(codec, it, consumed.contains(it)))
                         .requireSameValues(event, json);
             }
             if (ofFramework.isPresent()) {
