@@ -585,8 +585,8 @@ public final class WarrenBuilder {
      * <p>The default mapper keeps the offset of a time, and the scale and up to 1,000 digits of a {@code BigDecimal}.
      * It writes a {@code ZonedDateTime} in RFC 3339, and the zone of one in a record in the additional property
      * {@code $zones}, so your own mapper must ignore unknown properties too. It reads a missing or null
-     * {@code Optional} as empty. Protobuf keeps only the offset of a {@code ZonedDateTime}. Where the JSON would lose
-     * its zone, as in a map key, in another class or with Jackson 3, {@code publish} throws.
+     * {@code Optional} as empty. A map key, Protobuf and Jackson 3 keep only the offset of a {@code ZonedDateTime}. If
+     * the JSON would lose the zone in a class that the service also consumes, {@code publish} throws.
      *
      * <p>With either mapper, a message becomes a dead letter if a value would change, or has a form that the mapper
      * does not write and that no annotation explains. It also does if a key has two values, a primitive would get

@@ -289,6 +289,18 @@ class ChangedValuesTest {
     }
 
     @Test
+    void a_duration_is_read_from_the_double_that_protobuf_makes_of_it() {
+        var contract = Warren.service("ledger").consumes(Times.class).contract();
+        var protobuf = published().builder().contentType("application/protobuf").build();
+        byte[] body = bytes("{'order':'A','pause':90.5}");
+
+        Object received = MessageSource.of(protobuf, /* isPlain= */ false).during(() -> contract.read(TYPE, body));
+
+        assertThat(received).hasFieldOrPropertyWithValue("pause", Duration.ofMillis(90_500));
+        assertThatThrownBy(() -> read(Times.class, published(), body)).hasMessageContaining("unknown unit");
+    }
+
+    @Test
     void a_key_may_be_repeated_only_with_the_same_value() {
         assertThat(readForeign("{'amount':5,'amount':5,'order':'A'}")).isEqualTo(new Charged("A", 5));
         assertThatThrownBy(() -> readForeign("{'amount':5,'amount':6,'order':'A'}"))

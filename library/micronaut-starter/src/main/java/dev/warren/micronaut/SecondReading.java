@@ -72,7 +72,8 @@ final class SecondReading implements JsonMapping {
         if (!source.isChecked() && !hasNaming) {
             return Optional.empty();
         }
-        return new MessageSource(source.isChecked(), source.sendsZeros(), isSerde, Set.of()).during(() -> {
+        var asRead = new MessageSource(source.isChecked(), source.sendsZeros(), isSerde, Set.of(), source.isProtobuf());
+        return asRead.during(() -> {
             try {
                 jackson.check(json, type, this);
                 return Optional.empty();

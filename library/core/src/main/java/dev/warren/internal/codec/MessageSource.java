@@ -14,8 +14,10 @@ import java.util.function.Supplier;
  * @param sendsZeros whether the publisher writes every number, so that a missing one cannot mean 0
  * @param isSerde whether Micronaut Serde has written it, or has read it before it is checked
  * @param kotlinNames see {@link KotlinTypes#unwrittenNames}
+ * @param isProtobuf whether it was sent as Protobuf, whose doubles do not keep the trailing zeros of a decimal
  */
-public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSerde, Set<String> kotlinNames) {
+public record MessageSource(
+        boolean isChecked, boolean sendsZeros, boolean isSerde, Set<String> kotlinNames, boolean isProtobuf) {
 
     /** Earlier releases do not set this header, so it also tells their messages apart, wherever they have waited. */
     public static final String HEADER = "warren-zeros";
@@ -27,6 +29,10 @@ public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSer
     private static final MessageSource STORED = new MessageSource(false, false, false, Set.of());
 
     private static final ScopedValue<MessageSource> CURRENT = ScopedValue.newInstance();
+
+    public MessageSource(boolean isChecked, boolean sendsZeros, boolean isSerde, Set<String> kotlinNames) {
+        this(isChecked, sendsZeros, isSerde, kotlinNames, /* isProtobuf= */ false);
+    }
 
     /** Returns the headers from which {@link #of} learns how a body was written. */
     public static Map<String, Object> describing(boolean sendsZeros, Set<String> kotlinNames) {
@@ -48,7 +54,8 @@ public record MessageSource(boolean isChecked, boolean sendsZeros, boolean isSer
                         MessageBody.Mapper.of(properties) == MessageBody.Mapper.SERDE,
                         names == null
                                 ? Set.of()
-                                : Set.copyOf(List.of(names.toString().split(","))));
+                                : Set.copyOf(List.of(names.toString().split(","))),
+                        String.valueOf(properties.getContentType()).contains("protobuf"));
     }
 
     /** Returns whether Warren has written this CloudEvent, as a publisher or from the data of a saga. */

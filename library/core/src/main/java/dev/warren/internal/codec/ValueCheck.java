@@ -64,7 +64,7 @@ public final class ValueCheck {
     /** @param isResultUsed false if a framework has read the message, and this reading only checks it */
     ValueCheck(MessageSource source, JsonMapping mapper, boolean isResultUsed) {
         this.source = source;
-        this.forms = new ValueForms(mapper, source.isSerde());
+        this.forms = new ValueForms(mapper, source.isSerde(), source.isProtobuf());
         this.isResultUsed = isResultUsed;
     }
 

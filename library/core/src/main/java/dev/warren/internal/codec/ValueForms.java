@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * leniency, neither could a date with the pattern {@code dd.MM.yyyy}.
  *
  * @param isSerde whether Micronaut Serde has written the message or reads it. Its units differ from Jackson's
+ * @param isProtobuf see {@link MessageSource#isProtobuf}
  */
-record ValueForms(JsonMapping mapper, boolean isSerde) {
+record ValueForms(JsonMapping mapper, boolean isSerde, boolean isProtobuf) {
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
     private static final Pattern AFTER_MIDNIGHT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][0:.]*[1-9]");
     private static final Pattern MILLISECONDS_WITH_OFFSET = Pattern.compile(
@@ -152,12 +153,18 @@ record ValueForms(JsonMapping mapper, boolean isSerde) {
         return value.number().compareTo(BigDecimal.valueOf(constant.ordinal())) == 0;
     }
 
+    private boolean isWrittenAsSeconds(JsonScalar value) {
+        BigDecimal number = value.number();
+        return number.scale() == NANOSECOND_DIGITS
+                || (isProtobuf && value.isDecimal() && number.abs().compareTo(FIRST_MILLISECOND) < 0);
+    }
+
     private boolean hasUnitOfInstant(Target target, JsonScalar value) {
         BigDecimal number = value.number();
         if (number.signum() == 0) {
             return true;
         }
-        if (number.scale() == NANOSECOND_DIGITS) {
+        if (isWrittenAsSeconds(value)) {
             return !(isSerde && readsMilliseconds(target.type()));
         }
         if (isSerde) {
@@ -179,7 +186,7 @@ record ValueForms(JsonMapping mapper, boolean isSerde) {
         }
         // Jackson reads a decimal as seconds, whatever unit is declared.
         return value.isDecimal()
-                ? number.scale() == NANOSECOND_DIGITS
+                ? isWrittenAsSeconds(value)
                         || "SECONDS".equals(target.format().getPattern())
                 : target.format().hasPattern() || declaresSeconds(target) != null || readsMilliseconds(Duration.class);
     }
