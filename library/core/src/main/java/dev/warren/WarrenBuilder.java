@@ -261,8 +261,8 @@ public final class WarrenBuilder {
      * dead letters, and Warren stores its instances. A service can have any number of sagas beside its handlers.
      *
      * <p>A saga ignores the events that are replayed from the journal. If a release removes an event from a saga, also
-     * unbind it from the saga's queue. Each such message may be meant for a newer release, so it delays the saga's
-     * deadlines for a minute.
+     * unbind it and its wildcard, such as {@code order.placed.*}, from the saga's queue. Each such message may be meant
+     * for a newer release, so it delays the saga's deadlines for a minute.
      *
      * @throws IllegalArgumentException if the service already has a saga with this name
      */

@@ -10,13 +10,13 @@ import dev.warren.internal.events.VersionsHeader;
 import dev.warren.internal.jdbc.Migrated;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.local.Await;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -187,25 +187,38 @@ class PublisherChangesIT {
 
     @Test
     void ordered_events_stay_in_order_while_an_upcast_skips_their_second_copies() throws Exception {
-        var gate = new CountDownLatch(1);
         workshop.start(workshop.service()
                 .upcast(BookedV1.class, Booked.class, old -> new Booked(old.account(), old.number()))
                 .on(Booked.class, (booked, transaction) -> {
-                    Workshop.pass(gate);
+                    if (booked.number() == 1 && transaction.message().attempt() == 1) {
+                        throw new IllegalStateException("the later events are held until the retry");
+                    }
                     Workshop.store(transaction, booked.account() + booked.number());
                 }));
 
-        try {
-            send(new BookedV1("a", 1), new Booked("a", 1));
-            send(new Booked("a", 2), new BookedV1("a", 2));
-            send(new Booked("a", 3));
-            await().until(() -> workshop.texts("select message_id from held_events").size() == 2);
-        } finally {
-            gate.countDown();
-        }
+        send(new BookedV1("a", 1), new Booked("a", 1));
+        send(new Booked("a", 2), new BookedV1("a", 2));
+        send(new Booked("a", 3));
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("a1", "a2", "a3"));
         assertThat(workshop.texts("select id from dead_letters")).isEmpty();
+    }
+
+    @Test
+    void a_newer_version_whose_older_one_was_skipped_can_be_redriven_after_an_upcast_is_added() throws Exception {
+        Warren failing = workshop.start(workshop.service().on(Ordered.class, (event, t) -> {
+            throw new NonRetryableException("not yet");
+        }));
+        send(new OrderedV1("chair"), new Ordered("chair", "web"));
+        await().until(() -> skipped() == 1);
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        failing.close();
+
+        Warren upcasting = workshop.start(
+                billsNewVersion().upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
+        upcasting.deadLetters().redrive(letter.id(), false, "operator");
+
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("chair"));
     }
 
     @Test

@@ -29,7 +29,7 @@ sealed interface Action {
     /** {@link Dispatcher#route} decides the rest, once the copies of earlier deliveries are stored. */
     record Decoded(Delivery delivery, ReceivedEvent event) implements Action {}
 
-    record Handle(Delivery delivery, ReceivedEvent event, Route route) implements Action {}
+    record Handle(Delivery delivery, ReceivedEvent event, Route route, boolean isSecondCopy) implements Action {}
 
     /** Copies go to other queues, and then the route takes the event, if there is one. */
     record Forward(
@@ -37,6 +37,7 @@ sealed interface Action {
             ReceivedEvent event,
             List<Destination> destinations,
             @Nullable UUID inboxId,
-            Optional<Route> route)
+            Optional<Route> route,
+            boolean isSecondCopy)
             implements Action {}
 }

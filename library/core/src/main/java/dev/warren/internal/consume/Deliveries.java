@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -56,7 +57,6 @@ public final class Deliveries {
                 table,
                 new PeerRouting(service),
                 new HandlerVersions(service, table),
-                handler -> new SecondCopyRoute(handler, context, outages, background),
                 new RequiredOrder(service),
                 messages);
     }
@@ -72,9 +72,11 @@ public final class Deliveries {
         switch (action) {
             case Action.Decoded(var delivery, var event) ->
                 redeliveries.afterCopies(delivery, () -> perform(queue, dispatcher.route(queue, delivery, event)));
-            case Action.Handle(var delivery, var event, var route) -> route.execute(incoming(route, delivery, event));
-            case Action.Forward(var delivery, var event, var destinations, var inboxId, var route) ->
-                settlement.forward(delivery, destinations, inboxId, route.map(it -> incoming(it, delivery, event)));
+            case Action.Handle(var delivery, var event, var route, var isSecondCopy) ->
+                route.execute(incoming(route, delivery, event, isSecondCopy));
+            case Action.Forward(var delivery, var event, var destinations, var inboxId, var route, var isSecondCopy) ->
+                settlement.forward(
+                        delivery, destinations, inboxId, route.map(it -> incoming(it, delivery, event, isSecondCopy)));
             case Action.IgnoreReplay(var delivery) -> settlement.skip(delivery, meters.replaysLeftAlone);
             case Action.SkipOtherVersion(var delivery) -> settlement.skip(delivery, meters.duplicates);
             case Action.Fail(var delivery, var failure) -> settlement.fail(source(queue, delivery), failure);
@@ -88,9 +90,10 @@ public final class Deliveries {
         }
     }
 
-    private IncomingEvent incoming(Route route, Delivery delivery, ReceivedEvent event) {
+    private IncomingEvent incoming(Route route, Delivery delivery, ReceivedEvent event, boolean isSecondCopy) {
         Span span = context.machine().tracing().processing(route.queue(), delivery);
-        return new IncomingEvent(route, delivery, event, route.recipient().inboxId(event.id()), span, settlement);
+        UUID inboxId = route.recipient().inboxId(event.id());
+        return new IncomingEvent(route, delivery, event, inboxId, span, settlement, isSecondCopy);
     }
 
     private Settlement.Source source(String queue, Delivery delivery) {

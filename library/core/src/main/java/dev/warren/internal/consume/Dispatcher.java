@@ -1,6 +1,7 @@
 package dev.warren.internal.consume;
 
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.Dispatch.Origin;
 import dev.warren.internal.consume.Dispatch.Target;
 import dev.warren.internal.consume.FailedMessages.Failure;
@@ -16,21 +17,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * Makes every decision about a delivery, which {@link Deliveries} then performs. It also reports a delivery that has
  * waited long for another instance. Never blocks. Thread-safe.
- *
- * @param skipping returns the {@link SecondCopyRoute} of a handler
  */
 record Dispatcher(
         Participant service,
         RouteTable table,
         PeerRouting peers,
         HandlerVersions versions,
-        UnaryOperator<Route> skipping,
         RequiredOrder order,
         EventMessages<?> messages) {
     private static final Failure FOR_PEER = Failure.postponed("another instance has its handler");
@@ -70,9 +67,15 @@ record Dispatcher(
     /** Returns whether a message of a type that no handler consumes is owed to none. */
     private boolean isUnwanted(String queue, Delivery delivery) {
         Recipient recipient = table.recipient(queue, delivery);
-        return (UnknownTypes.isStray(service, delivery) || versions.isSentAs(service.consumes(), recipient, delivery))
+        return (isStray(delivery) || versions.isSentAs(service.consumes(), recipient, delivery))
                 && !peers.mayHandle(recipient, delivery)
                 && !peers.mayRead(delivery);
+    }
+
+    /** A routing key that is an alias is wanted, so such a message must become a dead letter if it is unreadable. */
+    private boolean isStray(Delivery delivery) {
+        return UnknownTypes.isStray(service, delivery)
+                && !messages.isAlias(delivery.envelope().getRoutingKey());
     }
 
     /** Decides about an event that its handler consumes only in other versions, whatever the other handlers do. */
@@ -102,7 +105,7 @@ record Dispatcher(
         if (peers.mayRead(delivery)) {
             return leaveToPeer(queue, delivery, Optional.empty());
         }
-        if (UnknownTypes.typeOf(delivery) == null && UnknownTypes.isStray(service, delivery)) {
+        if (UnknownTypes.typeOf(delivery) == null && isStray(delivery)) {
             return new Action.SkipOtherVersion(delivery);
         }
         Optional<Action> postponed = isUnknown ? postponement(queue, delivery) : Optional.empty();
@@ -150,26 +153,28 @@ record Dispatcher(
                     case EVENT -> event.id();
                     case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
                 };
-                var next = here.map(it -> versions.isSecondCopy(it.recipient(), delivery) ? skipping.apply(it) : it);
-                yield new Action.Forward(delivery, event, destinations, inboxId, next);
+                boolean isSecondCopy = here.filter(it -> versions.isSecondCopy(it.recipient(), delivery))
+                        .isPresent();
+                yield new Action.Forward(delivery, event, destinations, inboxId, here, isSecondCopy);
             }
         };
     }
 
     private Action handle(Delivery delivery, ReceivedEvent event, Route route) {
         if (versions.isSecondCopy(route.recipient(), delivery)) {
-            return new Action.Handle(delivery, event, skipping.apply(route));
+            return new Action.Handle(delivery, event, route, /* isSecondCopy= */ true);
         }
         for (String older : VersionsHeader.older(delivery.properties())) {
-            if (getsToo(route.recipient(), older, event.type())) {
+            if (mayGetToo(route.recipient(), older, event.type(), delivery)) {
                 String reason = ("This event was also sent as %s while the versions of its handler were changing, so"
-                                + " it could take effect twice. Discard this copy if the other one was handled")
+                                + " it could take effect twice. Discard this copy if the other one was handled, and"
+                                + " otherwise redrive it")
                         .formatted(older);
                 return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
             }
         }
         if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
-            return new Action.Handle(delivery, event, route);
+            return new Action.Handle(delivery, event, route, /* isSecondCopy= */ false);
         }
         String reason =
                 ("%s is ordered in %s, but its publisher has sent it without an order. Set ordered = true on the"
@@ -178,9 +183,11 @@ record Dispatcher(
         return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }
 
-    private boolean getsToo(Recipient handler, String older, String type) {
+    /** A redrive ends the doubt about an upcast. This copy is the only one if an earlier release skipped the older. */
+    private boolean mayGetToo(Recipient handler, String older, String type, Delivery delivery) {
         return table.named(handler.name(), older).isPresent()
                 ? table.afterUpcasts(older).equals(table.afterUpcasts(type))
+                        && !Headers.of(delivery.properties()).containsKey(FailedMessages.REDRIVEN)
                 : peers.declare(handler, older);
     }
 

@@ -14,9 +14,22 @@ import org.jspecify.annotations.Nullable;
  * A decoded delivery on its way to one route.
  *
  * @param span lasts from its arrival until it is settled
+ * @param isSecondCopy whether the route also gets the event in an older version, and so must not act on this one. It
+ *     still enters the inbox in its turn, because later ordered events wait for it, and a recovery would take it for lost
  */
 public record IncomingEvent(
-        Route route, Delivery delivery, ReceivedEvent event, UUID inboxId, Span span, Settlement settlement) {
+        Route route,
+        Delivery delivery,
+        ReceivedEvent event,
+        UUID inboxId,
+        Span span,
+        Settlement settlement,
+        boolean isSecondCopy) {
+
+    public IncomingEvent(
+            Route route, Delivery delivery, ReceivedEvent event, UUID inboxId, Span span, Settlement settlement) {
+        this(route, delivery, event, inboxId, span, settlement, /* isSecondCopy= */ false);
+    }
 
     /** Ends the delivery. Never blocks. */
     public void settle(Outcome outcome) {

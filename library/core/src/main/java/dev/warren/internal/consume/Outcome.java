@@ -17,6 +17,8 @@ public sealed interface Outcome {
     enum Done implements Outcome {
         HANDLED,
         DUPLICATE,
+        /** Recorded in the inbox without a call, because its handler also gets it in an older version. */
+        SECOND_COPY,
         /** Stored until its predecessor is handled. */
         HELD,
         /** Recorded in the inbox without a call, because its person was erased while it waited. */

@@ -107,7 +107,7 @@ public final class Settlement {
                     meters.time(event.event(), context.machine().now());
                 }
             }
-            case DUPLICATE -> {
+            case DUPLICATE, SECOND_COPY -> {
                 meters.duplicates.increment();
                 event.span().setAttribute(OUTCOME, "duplicate");
             }

@@ -131,6 +131,10 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             addDuplicate(event.incoming());
             return;
         }
+        if (item instanceof BatchInput.Event<I, S> copy && copy.incoming().isSecondCopy()) {
+            settle(item, Outcome.Done.SECOND_COPY);
+            return;
+        }
         if (!overtaken.isEmpty() && item instanceof BatchInput.Event<I, S> start && overtaken.contains(start.inboxId())) {
             settle(item, Outcome.Done.ERASED);
             return;
@@ -263,7 +267,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     private void settle(BatchInput<I, S> item, Outcome outcome) {
         if (item instanceof BatchInput.Event<I, S> event) {
             settlements.add(Map.entry(event.incoming(), outcome));
-            if (outcome == Outcome.Done.HANDLED || outcome == Outcome.Done.ERASED) {
+            if (outcome == Outcome.Done.HANDLED
+                    || outcome == Outcome.Done.ERASED
+                    || outcome == Outcome.Done.SECOND_COPY) {
                 handled.add(event.inboxId());
                 unhandled.remove(event.inboxId());
             } else {

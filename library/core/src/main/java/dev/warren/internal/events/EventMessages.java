@@ -216,6 +216,10 @@ public final class EventMessages<E> {
         return delivery.with(properties.messageId(null).build());
     }
 
+    public boolean isAlias(String name) {
+        return contract.aliases().containsKey(name);
+    }
+
     /** Returns whether a message that can be read has come from another publisher, as plain JSON or under an alias. */
     public boolean isForeign(Delivery delivery) {
         return PlainMessages.isIdentified(delivery.properties())

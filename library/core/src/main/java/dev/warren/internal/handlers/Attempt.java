@@ -200,6 +200,11 @@ final class Attempt {
             } else if (mayBeEarly && resequencer.hold(transaction, task.event().id(), task.delivery(), now)) {
                 outcomes.add(Optional.of(Outcome.Done.HELD));
                 unhandled.add(task.inboxId());
+            } else if (task.incoming().isSecondCopy()) {
+                outcomes.add(Optional.of(Outcome.Done.SECOND_COPY));
+                if (Predecessors.areNamed(task.delivery().properties())) {
+                    predecessors.add(task.event().id());
+                }
             } else if (task.handler().body().erased().includes(transaction, task.incoming())) {
                 task.handler().body().erased().audit(transaction, task.incoming(), now);
                 outcomes.add(Optional.of(Outcome.Done.ERASED));

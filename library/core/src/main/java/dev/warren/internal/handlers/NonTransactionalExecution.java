@@ -39,11 +39,14 @@ record NonTransactionalExecution(HandlerEnvironment environment, Invoker invoker
             if (held) {
                 return Outcome.Done.HELD;
             }
+            if (task.incoming().isSecondCopy()) {
+                return Outcome.Done.SECOND_COPY;
+            }
             return erased.includes(transaction, task.incoming()) ? Outcome.Done.ERASED : Outcome.Done.HANDLED;
         });
         if (result == Outcome.Done.DUPLICATE || result == Outcome.Done.HELD) {
             executions.finish(task, result);
-        } else if (result == Outcome.Done.ERASED || call(task, connections)) {
+        } else if (result != Outcome.Done.HANDLED || call(task, connections)) {
             FailPoint.BEFORE_HANDLERS_COMMIT.reached();
             var released = connections.transact(outages, task, transaction -> {
                 Instant now = machine.now();
