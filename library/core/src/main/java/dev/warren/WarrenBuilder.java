@@ -636,7 +636,8 @@ public final class WarrenBuilder {
 
     /**
      * Starts the service. Blocks until Warren's tables are created or up to date, and connects to the broker in the
-     * background, after a check of its permissions that takes five seconds at most. It needs the broker only on the
+     * background, after a check of its permissions that takes five seconds at most. If the broker has answered that
+     * check, the start may wait as long again for the queues of its handlers. It needs the broker only on the
      * first start with a handler for a new {@linkplain Event#ordered() ordered} event type. Use
      * {@link Warren#awaitBroker} to wait until the service consumes. The start reads the delayed events in the outbox
      * to find the recurring ones, so it takes longer if very many wait.

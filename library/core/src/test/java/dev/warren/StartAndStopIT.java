@@ -234,6 +234,16 @@ class StartAndStopIT {
     }
 
     @Test
+    void a_service_with_a_handler_queue_can_send_a_request_as_soon_as_it_has_started() throws Exception {
+        var find = new Request<>("workshop.find.v1", Job.class, Note.class);
+        workshop.start(mailer(new CountDownLatch(1)).answers(find, job -> new Note(job.name())));
+
+        try (Warren second = mailer(new CountDownLatch(1)).start()) {
+            assertThat(second.ask(find, new Job("chair"), Await.LIMIT).join()).isEqualTo(new Note("chair"));
+        }
+    }
+
+    @Test
     void a_reply_of_null_names_its_cause() throws Exception {
         var find = new Request<>("workshop.find.v1", Job.class, Note.class);
         Warren warren = workshop.start(workshop.service().answers(find, job -> null));

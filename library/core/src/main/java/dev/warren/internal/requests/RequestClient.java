@@ -13,6 +13,7 @@ import dev.warren.internal.connections.Failures;
 import dev.warren.internal.events.Traces;
 import dev.warren.internal.events.Tracing;
 import dev.warren.internal.requests.RequestMessages.Refusal;
+import dev.warren.internal.support.Waits;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;
 import dev.warren.messaging.requests.Formats.UnreadableBodyException;
@@ -48,6 +49,7 @@ public final class RequestClient implements Requests, AutoCloseable {
     private final ExclusiveQueue replyQueue =
             new ExclusiveQueue("Sending requests", Definitions.REPLIES, name -> name, Map.of());
     private final QueueReader replies;
+    private final CompletableFuture<String> firstAttempt = new CompletableFuture<>();
     private volatile MeterRegistry meters = new CompositeMeterRegistry();
     private volatile boolean stopped;
     private volatile @Nullable Line line;
@@ -83,6 +85,7 @@ public final class RequestClient implements Requests, AutoCloseable {
         @Override
         public void consuming(Channel channel, String queue) {
             line = new Line(channel, queue, new ReentrantLock());
+            firstAttempt.complete("consuming");
         }
 
         @Override
@@ -90,12 +93,18 @@ public final class RequestClient implements Requests, AutoCloseable {
             Line lost = line;
             line = null;
             outstanding.failAll(lost, "the reply can no longer be received: " + why);
+            firstAttempt.complete(why);
         }
     }
 
     /** Starts consuming replies in the background. */
     public void start() {
         replies.start();
+    }
+
+    /** Blocks until the first attempt to consume replies has succeeded or failed, or the timeout expires. */
+    public void awaitFirstAttempt(Duration timeout) throws InterruptedException {
+        Waits.happens(firstAttempt, timeout);
     }
 
     @Override

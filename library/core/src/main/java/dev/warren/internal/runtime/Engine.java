@@ -106,11 +106,24 @@ public final class Engine {
     }
 
     /**
-     * A connection declares and binds the handlers' queues. If the release were then refused, a renamed handler's queue
-     * would collect the events that the running release handles, and the next start would handle them again.
+     * A connection declares and binds the queues of handlers and sources. If the release were then refused, a queue with
+     * a new name would collect the events that the running release handles, and the next start would handle them again.
      */
     private static boolean connectsAfterCheck(RunningService parts) {
-        return parts.participant.queues().size() > 1;
+        return parts.participant.queues().size() > 1
+                || parts.participant.routes().sources().stream().anyMatch(it -> it.binding() != null);
+    }
+
+    /** Other services connect during their migrations. This one also gets the time to declare its queues. */
+    private static void awaitFirstConnections(RunningService parts) throws InterruptedException {
+        BrokerConnections links = parts.path.links();
+        long deadline = System.nanoTime() + FIRST_CONNECTION.toNanos();
+        links.consuming().awaitFirstAttempt(Duration.ofNanos(deadline - System.nanoTime()));
+        links.publishing().awaitFirstAttempt(Duration.ofNanos(deadline - System.nanoTime()));
+        Optional<RequestClient> requests = parts.requests;
+        if (requests.isPresent() && links.publishing().current().isPresent()) {
+            requests.get().awaitFirstAttempt(Duration.ofNanos(deadline - System.nanoTime()));
+        }
     }
 
     private static void connect(BrokerConnections links) {
@@ -207,9 +220,8 @@ public final class Engine {
             throws SQLException, InterruptedException {
         RunningService parts = service();
         parts.awaitTables(timeout);
-        if (connectsAfterCheck(parts)) {
-            // Like a service that connects during its migrations, it normally has its queues when the start returns.
-            parts.path.links().consuming().awaitFirstAttempt(FIRST_CONNECTION);
+        if (connectsAfterCheck(parts) && application.check().hasReachedBroker()) {
+            awaitFirstConnections(parts);
         }
         lifecycle.start(Phase.APPLICATION, application.check()::afterMigrations, application.check()::close);
         startAnswering(application.requestFormats(), application.answers());

@@ -24,6 +24,7 @@ public final class StartupCheck {
     private final Thread watcher = Waits.thread("policies", this::watch);
     private final CompletableFuture<String> closed = new CompletableFuture<>();
     private volatile String policies = "not checked yet";
+    private volatile boolean hasReachedBroker;
 
     public StartupCheck(Deployment deployment) {
         this.deployment = deployment;
@@ -42,7 +43,8 @@ public final class StartupCheck {
         }
         ServiceNeeds.report(deployment.service());
         var findings = new Findings();
-        findings.run("the broker", TIMEOUT, it -> BrokerCheck.run(deployment, /* onlyOwnQueues= */ true, it));
+        hasReachedBroker =
+                findings.run("the broker", TIMEOUT, it -> BrokerCheck.run(deployment, /* onlyOwnQueues= */ true, it));
         var denied = findings.lines().stream()
                 .filter(it -> it.startsWith(BrokerCheck.PERMISSION))
                 .toList();
@@ -53,6 +55,11 @@ public final class StartupCheck {
             throw new IllegalStateException("%s cannot start: %s%s"
                     .formatted(deployment.service().name(), launcher, String.join("\n", denied)));
         }
+    }
+
+    /** Returns whether the broker has answered {@link #beforeStart} in time. */
+    boolean hasReachedBroker() {
+        return hasReachedBroker;
     }
 
     /** Only warns, because the migrations have already refused a database that cannot work. */
