@@ -5,7 +5,7 @@
 -- format in between. A row has the last migration of the library and of order-service in its format. The latter is
 -- named in full, because a fork may have used its number. The first row is the format of this checkout.
 with formats (format, library, orders) as (values
-    ('18',       24, 'V025__record_whether_orders_predate_backend_only.sql'),
+    ('18',       25, 'V025__record_whether_orders_predate_backend_only.sql'),
     ('17',       22, 'V025__record_whether_orders_predate_backend_only.sql'),
     ('16',       22, 'V023__index_orders_by_state.sql'),
     ('15',       22, 'V018__create_restores.sql'),

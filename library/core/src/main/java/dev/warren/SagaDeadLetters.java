@@ -8,6 +8,7 @@ import dev.warren.internal.declarations.EventDefinition;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.saga.FailedEvent;
 import dev.warren.internal.saga.Programs;
+import dev.warren.internal.support.Participant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Sends the event in a new message to the dead-letter queue, because the id of the original one is in the inbox. */
-record SagaDeadLetters(Description service, Clock clock) implements FailedEvent.Store {
+record SagaDeadLetters(Description service, Participant participant, Clock clock) implements FailedEvent.Store {
 
     @Override
     public void park(Connection transaction, FailedEvent failed) throws SQLException {
@@ -44,7 +45,7 @@ record SagaDeadLetters(Description service, Clock clock) implements FailedEvent.
                         "cloudEvents:sequence",
                         "1"))
                 .build();
-        var saga = new Recipient(service.participant(), Programs.handlerName(failed.saga()));
+        var saga = new Recipient(participant, Programs.handlerName(failed.saga()));
         try {
             var copy = FailedMessages.copy(
                     saga,

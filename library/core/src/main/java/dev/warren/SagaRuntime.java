@@ -22,6 +22,7 @@ import dev.warren.internal.saga.SagaServices;
 import dev.warren.internal.saga.SagaTable;
 import dev.warren.internal.saga.SagaTransactions;
 import dev.warren.internal.saga.StoredSaga;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.database.Sql;
 import java.util.Collection;
@@ -52,7 +53,12 @@ final class SagaRuntime {
     private final SagaEngine engine;
 
     /** @param instance the id of this instance of the service */
-    SagaRuntime(Description service, Dependencies infrastructure, int effectConcurrency, UUID instance) {
+    SagaRuntime(
+            Description service,
+            Participant participant,
+            Dependencies infrastructure,
+            int effectConcurrency,
+            UUID instance) {
         this.service = service;
         database = infrastructure.database();
         Programs programs = service.sagas.programs(service.codec, service.events());
@@ -70,8 +76,8 @@ final class SagaRuntime {
                 database);
         runningCalls = new RunningCalls(programs, instance);
         pendingCalls = new PendingCalls(programs, infrastructure.clock());
-        table = new SagaTable(
-                engine, infrastructure.meters(), new SagaDeadLetters(service, infrastructure.clock()), runningCalls);
+        var deadLetters = new SagaDeadLetters(service, participant, infrastructure.clock());
+        table = new SagaTable(engine, infrastructure.meters(), deadLetters, runningCalls);
     }
 
     /** Returns the decider that executes the sagas, or empty if there are none. */

@@ -36,6 +36,7 @@ import dev.warren.internal.saga.StoredSaga;
 import dev.warren.internal.spi.OnDemandParts;
 import dev.warren.internal.spi.Operations;
 import dev.warren.internal.spi.Statistics;
+import dev.warren.internal.support.Participant;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.database.Transactions;
@@ -67,6 +68,9 @@ final class ServiceAssembly {
     private final SagaRuntime sagas;
     private final List<HandlerDefinition> handlers;
     private final KeepAlive keepAlive = new KeepAlive();
+
+    // All parts share this instance, because the name of a renamed service's inbox is looked up by identity.
+    private final Participant participant;
 
     // Handlers use this, which needs the handlers' parts. It is complete before anything starts.
     private final CompletableFuture<Assembled> assembled = new CompletableFuture<>();
@@ -104,10 +108,15 @@ final class ServiceAssembly {
             service.onFirstWrite = fields::noteWritten;
             check = new StartupCheck(new ServiceInspector(service, options).deployment());
             DataSource tables = engine.dependencies().database();
-            instances = new InstanceDeclarations(service.participant(), tables);
+            participant = service.participant();
+            instances = new InstanceDeclarations(participant, tables);
             instances.declare(ListenerHandlers.declarations(service));
             sagas = new SagaRuntime(
-                    service, engine.dependencies(), engine.configuration().effectConcurrency(), instances.id());
+                    service,
+                    participant,
+                    engine.dependencies(),
+                    engine.configuration().effectConcurrency(),
+                    instances.id());
             sagas.reportTo(engine.progress());
             handlers = service.handlers(
                     Schema.of(tables), it -> assembled.resultNow().warren().transaction(it));
@@ -149,7 +158,7 @@ final class ServiceAssembly {
         try {
             check.beforeStart();
             var definition = new ServiceDefinition<>(
-                    service.participant(),
+                    participant,
                     service.contract(),
                     decider,
                     application,
@@ -231,7 +240,7 @@ final class ServiceAssembly {
                 () -> engine.startRequests(service.requestFormats),
                 () -> Operations.start(
                         new Operations.Declarations(
-                                service.participant(),
+                                participant,
                                 service.contract(),
                                 service.events(),
                                 service.declaredHandlers(),

@@ -155,8 +155,8 @@ public final class Warren implements AutoCloseable {
      * Returns a builder for a service.
      *
      * <p>To rename a service, let it empty its queues and stop it. The start under the new name then fails with the
-     * statement that transfers the tables. Waiting retries and parked dead letters follow. Messages in the old name's
-     * queues do not, and health reports them.
+     * statement that transfers the tables. The inbox, retries, held events, dead letters and pauses follow. Messages
+     * in the old name's queues do not, and health reports them.
      *
      * @param name the service's name, which must be the same in all its instances; its queue names begin with it
      */

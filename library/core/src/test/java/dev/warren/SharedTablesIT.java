@@ -115,23 +115,65 @@ class SharedTablesIT {
 
         workshop.execute(statement);
         assertThatThrownBy(() -> mailing("invoices").start()).hasMessageContaining("Stop all instances of billing");
-        billing.close();
-        await().until(() ->
-                workshop.texts("select 1 from warren_instances where service = 'billing' and not is_stopped")
-                        .isEmpty());
+        stop(billing);
         isFailing.set(false);
         Warren invoices = workshop.start(mailing("invoices"));
 
         workshop.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
         workshop.publish(new Job("new"));
         DeadLetter letter = parked(invoices).getFirst();
-        assertThat(letter.handler()).isEqualTo("invoices/mail");
+        assertThat(letter.handler()).isEqualTo("billing/mail");
         invoices.deadLetters().redrive(letter.id(), false, "test");
 
         await().untilAsserted(() -> {
             assertThat(workshop.done()).containsOnly("invoices retried", "invoices parked", "invoices new");
             assertThat(invoices.health().get("unconsumed")).asString().contains("billing.events has 1 messages");
         });
+    }
+
+    private void stop(Warren billing) throws InterruptedException {
+        billing.close();
+        await().until(() -> workshop.texts("select 1 from warren_instances where service = 'billing' and not is_stopped")
+                .isEmpty());
+    }
+
+    private WarrenBuilder auditing(String name) {
+        return Warren.service(name)
+                .database(workshop.database)
+                .broker(workshop.vhost.amqpUri().toString())
+                .publishes(Step.class)
+                .handler(
+                        "audit",
+                        Step.class,
+                        handler -> handler.retries(Retries.NONE).transactional((step, transaction) -> {
+                            if (step.number() == 2 && isFailing.get()) {
+                                throw new IllegalStateException("the second step fails");
+                            }
+                            Workshop.store(transaction, name + " " + step.number());
+                        }));
+    }
+
+    @Test
+    void a_named_handler_knows_what_it_has_handled_after_a_rename_in_tables_that_admit_guests() throws Exception {
+        createTablesOfTheLatestRelease();
+        isFailing.set(true);
+        Warren billing = workshop.start(auditing("billing"));
+        workshop.publish(new Step("chair", 1), new Step("chair", 2), new Step("chair", 3));
+        DeadLetter second = workshop.awaitDeadLetters(1).getFirst();
+        await().until(() -> workshop.texts("select 1 from held_events").size() == 1
+                && !workshop.texts("select 1 from warren_queues").isEmpty());
+        stop(billing);
+        isFailing.set(false);
+        workshop.execute("insert into warren_pauses values ('billing', 'export', 'test', null, now())");
+
+        workshop.execute("update warren_services set name = 'invoices' where name = 'billing'");
+        Warren invoices = workshop.start(auditing("invoices"));
+        invoices.deadLetters().redrive(second.id(), false, "test");
+
+        await().untilAsserted(
+                        () -> assertThat(workshop.done()).containsExactly("billing 1", "invoices 2", "invoices 3"));
+        assertThat(workshop.texts("select service from warren_pauses")).containsExactly("invoices");
+        assertThatThrownBy(() -> auditing("billing").start()).hasMessageContaining("TABLES_OF_ANOTHER_SERVICE");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.EventIds;
 import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.jdbc.OriginalNames;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Routes;
 import java.nio.ByteBuffer;
@@ -39,12 +40,12 @@ public record Recipient(Participant service, @Nullable String name) {
 
     /** How the label of every named handler begins. */
     public static String labelPrefix(Participant service) {
-        return service.name() + "/";
+        return OriginalNames.of(service) + "/";
     }
 
-    /** Such as {@code shop} or {@code shop/mail}. */
+    /** Such as {@code shop} or {@code shop/mail}. It stays the same when the service is renamed. */
     public String label() {
-        return name == null ? service.name() : labelPrefix(service) + name;
+        return name == null ? OriginalNames.of(service) : labelPrefix(service) + name;
     }
 
     /** The id under which this recipient records a message in the inbox. */

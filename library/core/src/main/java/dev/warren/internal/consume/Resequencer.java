@@ -9,6 +9,7 @@ import dev.warren.internal.consume.Predecessors.Predecessor;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.jdbc.OriginalNames;
 import dev.warren.internal.publish.Outbox;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Participant;
@@ -64,7 +65,7 @@ public record Resequencer(Participant participant, @Nullable String handler) {
                 select status, properties from /*warren.*/dead_letters
                 where message_id = ? and case when starts_with(handler, ?) then handler = ? else ? and not exists (
                     select from /*warren.*/warren_services
-                    where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) end)
+                    where %s = split_part(handler, '/', 1) and warren_services.name <> ?) end)
             select case
                 when exists (select from /*warren.*/inbox where message_id = named and isfinite(handled_at)) then 'DONE'
                 when exists (select from /*warren.*/held_events where message_id = named::text)
@@ -73,7 +74,7 @@ public record Resequencer(Participant participant, @Nullable String handler) {
                 -- It is retried or postponed, perhaps since before a release that knows its version.
                 when exists (select from /*warren.*/warren_waiting_events where scope = ? and message_id = ?) then 'STUCK'
                 else 'UNSEEN' end as standing, (select properties from letters limit 1)
-            from (values (?::uuid)) as event (named)""";
+            from (values (?::uuid)) as event (named)""".formatted(OriginalNames.SQL);
 
     /** A predecessor of an ordered type has waited for all before it. The server plans a query with arrays anew each time. */
     private static final String ONE_READY = """

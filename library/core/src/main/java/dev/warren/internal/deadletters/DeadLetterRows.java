@@ -7,6 +7,7 @@ import dev.warren.internal.events.Correlation;
 import dev.warren.internal.events.ForeignSubjects;
 import dev.warren.internal.jdbc.GaugeCount;
 import dev.warren.internal.jdbc.Guests;
+import dev.warren.internal.jdbc.OriginalNames;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Participant;
 import dev.warren.messaging.database.Row;
@@ -54,9 +55,8 @@ public final class DeadLetterRows {
     private static final String STORE = REOPEN + " where excluded.last_failed_at > dead_letters.last_failed_at";
 
     /** Leaves out the rows of other services in shared tables. A redrive would send them to this service's queue. */
-    static final String IS_OWN = """
-            not exists (select from /*warren.*/warren_services
-                        where warren_services.name = split_part(handler, '/', 1) and warren_services.name <> ?) and\s""";
+    static final String IS_OWN = "split_part(handler, '/', 1) <> all(array(select " + OriginalNames.SQL
+            + " from /*warren.*/warren_services where warren_services.name <> ?)) and ";
 
     /** Selects only as much of the body as the caller asks for. */
     private static final String SELECT = """
@@ -188,7 +188,7 @@ public final class DeadLetterRows {
 
     /** Returns how the labels begin whose inbox ids are derived from the message ids. */
     private String hashedLabels() {
-        return Guests.include(participant) ? participant.name() : Recipient.labelPrefix(participant);
+        return Guests.include(participant) ? OriginalNames.of(participant) : Recipient.labelPrefix(participant);
     }
 
     /** Reads a dead letter with its whole body, and locks it until the transaction ends. */

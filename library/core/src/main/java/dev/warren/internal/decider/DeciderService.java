@@ -20,4 +20,8 @@ public record DeciderService<E, K extends Comparable<K>, S, I, F>(
             EffectDeadlines.require(states);
         }
     }
+
+    public DeciderService<E, K, S, I, F> withParticipant(Participant running) {
+        return new DeciderService<>(running, contract, decider, states, effects);
+    }
 }

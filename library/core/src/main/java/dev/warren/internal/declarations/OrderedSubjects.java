@@ -99,11 +99,8 @@ public final class OrderedSubjects {
                         .noneMatch(id -> !one.of(id).isEmpty() && one.of(id).equals(other.of(id)));
     }
 
-    private static List<String> samples(Class<?> type) {
-        Optional<Class<?>> value = Subjects.wrapped(type);
-        if (value.isPresent()) {
-            return samples(value.get());
-        }
+    private static List<String> samples(Class<?> subject) {
+        Class<?> type = IdClasses.plain(subject);
         if (type == String.class) {
             return List.of(SAMPLE_UUID, SAMPLE_NUMBER);
         }

@@ -1,5 +1,6 @@
 package dev.warren.internal.events;
 
+import dev.warren.internal.jdbc.OriginalNames;
 import dev.warren.messaging.database.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -17,12 +18,12 @@ public final class ErasedEvents {
             insert into /*warren.*/inbox (handled_at, message_id)
             select ?, case
                 when position('/' in handler) > 0
-                  or exists (select from /*warren.*/warren_services where name = handler and is_guest)
+                  or exists (select from /*warren.*/warren_services where %s = handler and is_guest)
                 then encode(substring(sha256(convert_to(handler || ' ' || id, 'UTF8')), 1, 16), 'hex')
                 else id end::uuid
             from (values (?::text, ?::text)) as letter (handler, id)
             where id ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
-            on conflict do nothing""";
+            on conflict do nothing""".formatted(OriginalNames.SQL);
 
     private ErasedEvents() {}
 

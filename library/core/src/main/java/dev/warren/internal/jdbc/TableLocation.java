@@ -27,7 +27,13 @@ public final class TableLocation {
     /** An SQL condition that is true if the connection sees the {@link #tables} on the {@link #server}. Bind both. */
     public static final String IS_HERE = TableOwner.IS_AT_LOCATION + " and " + SERVER + " = ?::text";
 
-    private static final String SERVER_OF_TABLES = "select " + SERVER + " as server where " + TableOwner.IS_AT_LOCATION;
+    /** A standby counts as the bound server, so that a write to it is refused as read-only. */
+    private static final String SERVER_OF_CALLER = "select case when pg_is_in_recovery() then ?::text else " + SERVER
+            + " end as server where " + TableOwner.IS_AT_LOCATION;
+
+    /** A proxy may send a query to a standby, which says nothing about the primary. */
+    private static final String PRIMARY =
+            "select " + SERVER + " as server where not pg_is_in_recovery() and " + TableOwner.IS_AT_LOCATION;
 
     /** The callers that wait may hold all connections of the pool. */
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
@@ -58,7 +64,7 @@ public final class TableLocation {
 
     /** Returns the server of a connection, or empty if it sees other tables. */
     public Optional<String> serverOf(Connection connection) throws SQLException {
-        return Sql.select(connection, SERVER_OF_TABLES, row -> row.text("server"), tables).stream()
+        return Sql.select(connection, SERVER_OF_CALLER, row -> row.text("server"), server, tables).stream()
                 .findFirst();
     }
 
@@ -107,9 +113,7 @@ public final class TableLocation {
     private void look(CompletableFuture<Optional<String>> result) {
         Optional<String> found = Optional.empty();
         try {
-            // A proxy may send a query to a standby, which says nothing about the primary.
-            String query = SERVER_OF_TABLES + " and not pg_is_in_recovery()";
-            found = Sql.select(database, query, row -> row.text("server"), tables).stream()
+            found = Sql.select(database, PRIMARY, row -> row.text("server"), tables).stream()
                     .findFirst();
             found.ifPresent(own -> server = own);
         } catch (SQLException | RuntimeException e) {

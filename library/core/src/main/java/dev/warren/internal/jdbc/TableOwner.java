@@ -36,12 +36,27 @@ public final class TableOwner {
             "(select exists (select from /*warren.*/warren_services where %s = own) or (%s) from (select ?::text) as given (own))"
                     .formatted(LOCATION, IS_EMPTIED);
 
-    private static final String SELECT = "select name, is_guest, " + LOCATION + " as location, " + TableLocation.SERVER
-            + " as server from /*warren.*/warren_services order by name";
+    /** A check before the migrations runs it too, when the table may lack the column of the names. */
+    private static final String SELECT = """
+            select name, is_guest, %s as location, %s as server, %s as original,
+                   array(select jsonb_array_elements_text(to_jsonb(warren_services) -> 'used_names')) as used
+            from /*warren.*/warren_services order by name""".formatted(LOCATION, TableLocation.SERVER, OriginalNames.SQL);
 
-    private record Registration(String name, boolean isGuest, String location, String server) {
+    private static final String RECORD_NAMES = """
+            update /*warren.*/warren_services set used_names = array_append(used_names, name)
+            where name <> all(used_names)""";
+
+    private record Registration(
+            String name, boolean isGuest, String location, String server, String originalName, List<String> usedNames) {
+
         static Registration of(Row row) throws SQLException {
-            return new Registration(row.text("name"), row.flag("is_guest"), row.text("location"), row.text("server"));
+            return new Registration(
+                    row.text("name"),
+                    row.flag("is_guest"),
+                    row.text("location"),
+                    row.text("server"),
+                    row.text("original"),
+                    List.of((String[]) row.columns().getArray("used").getArray()));
         }
     }
 
@@ -62,7 +77,7 @@ public final class TableOwner {
     /** Returns why the service must not use these tables, or nothing once it is registered. */
     public List<String> register() throws SQLException {
         List<Registration> all = Sql.select(database, SELECT, Registration::of);
-        if (own(all).isEmpty()) {
+        if (own(all).filter(it -> it.usedNames().contains(it.name())).isEmpty()) {
             all = Sql.transact(database, this::insert);
         }
         Registration own = own(all).orElse(null);
@@ -79,6 +94,7 @@ public final class TableOwner {
         if (own.isGuest()) {
             Guests.add(service);
         }
+        OriginalNames.add(service, own.originalName());
         location = new TableLocation(database, own.location(), own.server());
         return List.of();
     }
@@ -87,13 +103,14 @@ public final class TableOwner {
         // This mode does not block the readers, which are the transactions that publish.
         Sql.update(transaction, "lock table /*warren.*/warren_services in exclusive mode");
         List<Registration> all = Sql.select(transaction, SELECT, Registration::of);
-        if (own(all).isPresent() || !problems(all).isEmpty()) {
-            return all;
+        if (own(all).isEmpty() && problems(all).isEmpty()) {
+            // Format8Check recognizes the registrations of earlier releases by the column's default, a random UUID.
+            UUID id = Generators.timeBasedEpochGenerator().generate();
+            String insert = "insert into /*warren.*/warren_services (name, id, is_guest) values (?, ?, ?)";
+            Sql.update(transaction, insert, service.name(), id, !others(all).isEmpty());
         }
-        // Format8Check recognizes the registrations of earlier releases by the column's default, a random UUID.
-        UUID id = Generators.timeBasedEpochGenerator().generate();
-        String insert = "insert into /*warren.*/warren_services (name, id, is_guest) values (?, ?, ?)";
-        Sql.update(transaction, insert, service.name(), id, !others(all).isEmpty());
+        // A refused start records them too, because the rename that follows may be that of an earlier release's row.
+        Sql.update(transaction, RECORD_NAMES);
         return Sql.select(transaction, SELECT, Registration::of);
     }
 
@@ -103,9 +120,10 @@ public final class TableOwner {
     }
 
     private List<String> problems(List<Registration> all) {
-        if (own(all).isPresent()
-                || others(all).isEmpty()
-                || all.stream().anyMatch(it -> it.name().equals(ADMITS_GUESTS))) {
+        // A guest with the former name of another service would share that service's inbox ids.
+        boolean mayBeGuest = all.stream().anyMatch(it -> it.name().equals(ADMITS_GUESTS))
+                && all.stream().noneMatch(it -> it.usedNames().contains(service.name()));
+        if (own(all).isPresent() || others(all).isEmpty() || mayBeGuest) {
             return List.of();
         }
         return List.of("""
@@ -133,5 +151,6 @@ public final class TableOwner {
     /** To be called when the service has stopped. */
     public void close() {
         Guests.remove(service);
+        OriginalNames.remove(service);
     }
 }

@@ -123,7 +123,9 @@ public final class MessagePath {
         gate = deliveries.suspendDuringOutages(
                 this::isSuspended, () -> Availability.require(Transactions.of(resources.database())));
         var infrastructure = new BatchLoop.Infrastructure(database, relay, machine, resources.meters());
-        decider = service.map(it -> new DeciderLoop<>(it, configuration, infrastructure, sweep, deliveries.meters()));
+        // The inbox ids depend on what the owner registers for this instance of the participant, not for an equal one.
+        Optional<DeciderService<E, K, S, I, F>> own = service.map(it -> it.withParticipant(participant));
+        decider = own.map(it -> new DeciderLoop<>(it, configuration, infrastructure, sweep, deliveries.meters()));
         deciding = decider.map(it -> Waits.thread("batches", it::isStopped, it::run));
         measure(resources.meters());
     }

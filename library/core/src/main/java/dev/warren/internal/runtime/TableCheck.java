@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCheck {
     /** The newest migration. */
-    static final int VERSION = 24;
+    static final int VERSION = 25;
 
     private static final String HISTORY = "messaging_schema_history";
     private static final String PRIVILEGE = "DATABASE_PRIVILEGE";
