@@ -13,6 +13,7 @@ import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.Gap;
 import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.messaging.recovery.RecoveryPeriod;
+import dev.warren.messaging.recovery.RestoreReport;
 import dev.warren.saga.SagaDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,21 @@ class HeldWorkIT {
 
         warehouse.awaitDone(3);
         assertThat(warehouse.done()).containsExactly("queued", "paid", "overdue");
+    }
+
+    @Test
+    void a_repeated_recovery_of_a_restore_does_not_deliver_the_events_that_are_still_being_handled() throws Exception {
+        Warren restored = restore();
+        var first = new FutureTask<RestoreReport>(() -> restored.recovery().recoverRestore(began, "alice"));
+        Thread.startVirtualThread(first);
+        await().until(payments::hasQueuedThreads);
+
+        RestoreReport second = restored.recovery().planRestore(began);
+        payments.release(2);
+
+        assertThat(second.actions()).containsExactly("Wait for the events that an earlier call has delivered");
+        assertThat(first.get().toString()).contains("to stock/payments: 2", "dock count as valid");
+        assertThat(warehouse.done()).containsExactly("paid", "queued");
     }
 
     @Test
@@ -248,10 +264,7 @@ class HeldWorkIT {
         before.transact(it -> before.publishAt(began.plus(Duration.ofDays(1)), it, new Overdue("overdue")));
         before.close();
         warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
-        var hold = Pattern.compile("(?s)Hold the delayed events.*?```sql\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/library/recovery.md")));
-        assertThat(hold.find()).isTrue();
-        warehouse.execute(hold.group(1));
+        new StoredGap(warehouse.database, "stock").holdForNewBroker("alice");
         warehouse.moveToNewBroker();
         warehouse.publish(new Arrived("missed"));
 

@@ -55,7 +55,8 @@
  *   <li>{@code GET scheduled/ID}, {@code held}, {@code held/ID}
  *   <li>{@code POST scheduled/ID/cancel}, {@code scheduled/ID/send}, {@code scheduled/ID/retry}
  *   <li>{@code POST held/ID/skip}, with the id of the missing event
- *   <li>{@code GET gap}; {@code POST gap/forecast}, {@code gap/ID/recover}, {@code gap/ID/dismiss}
+ *   <li>{@code GET gap}; {@code POST gap/forecast}, {@code gap/ID/recover}, {@code gap/ID/dismiss},
+ *       {@code gap/lost-broker}
  *   <li>{@code POST restore/plan}, {@code restore/recover}: {@code snapshot}, the time of the backup
  *   <li>{@code POST period/forecast}, {@code period/recover}: {@code from} and {@code to} as in
  *       {@code 2026-11-21T08:00:00Z}, and optionally {@code handler} and comma-separated {@code types}

@@ -15,6 +15,7 @@ import dev.warren.console.Bakery.LoafCounted;
 import dev.warren.fixtures.TestTool;
 import dev.warren.local.Await;
 import dev.warren.local.internal.system.Command;
+import dev.warren.messaging.recovery.Gap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -336,6 +337,31 @@ class ConsolePageIT {
         await().until(() -> bakery.texts("select message_id from inbox").contains(other));
         // Another test expects only its own actions.
         bakery.texts("delete from warren_console_audit where target ~ '^(gap|period|missing) ' returning id");
+    }
+
+    @Test
+    void an_operator_sees_the_plan_for_a_restore_and_carries_it_out() throws Exception {
+        bakery.stock.add("spelt");
+        String loaf = loseLoaf();
+        Gap gap = bakery.warren.recovery().gap().orElseThrow();
+        signIn("baker", false);
+
+        click("main button:text('Recover after a restore')");
+        // The bakery has published the lost event itself, so it must be from before the backup.
+        page.fill("dialog input[name=snapshot]", gap.noticedAt().minusNanos(1000).toString());
+        click("dialog button:text('Show the plan')");
+        see("dialog li:has-text('Deliver the missing events to bakery/oven')");
+        check();
+        assertThat(bakery.texts("select message_id from inbox")).doesNotContain(loaf);
+        click("dialog button:text('Recover')");
+        see("dialog strong:text('Warren has done this')");
+
+        assertThat(bakery.texts("select message_id from inbox")).contains(loaf);
+        // Other tests expect no gap, and only their own actions.
+        bakery.warren.recovery().dismiss(gap.id(), "baker");
+        await().until(() -> !bakery.warren.health().containsKey("gap"));
+        String audit = "delete from warren_console_audit where target ~ '^gap ' returning action || ' ' || actor";
+        assertThat(bakery.texts(audit)).contains("RECOVERED baker");
     }
 
     @Test

@@ -95,8 +95,9 @@ class DeadLettersHttpIT {
 
     @Test
     void a_gap_cannot_be_recovered_because_that_could_charge_for_lost_orders() {
-        for (String lost : List.of("gap/" + UUID.randomUUID(), "period")) {
-            JsonNode refusal = service.post(CONSOLE + lost + "/recover", "{}").json(409);
+        String gap = "gap/" + UUID.randomUUID() + "/recover";
+        for (String route : List.of(gap, "period/recover", "restore/plan", "restore/recover")) {
+            JsonNode refusal = service.post(CONSOLE + route, "{}").json(409);
 
             assertThat(refusal.get("code").asText()).isEqualTo("RECOVERY_REFUSED");
         }

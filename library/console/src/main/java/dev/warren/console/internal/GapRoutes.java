@@ -24,6 +24,7 @@ final class GapRoutes {
             new Route("POST period/recover", call -> ofPeriod(call, true), "from", "to", "handler", "types"),
             new Route("POST restore/plan", call -> ofRestore(call, false), "snapshot"),
             new Route("POST restore/recover", call -> ofRestore(call, true), "snapshot"),
+            new Route("POST gap/lost-broker", GapRoutes::reportLostBroker),
             new Route("POST gap/{id}/recover", call -> done(recovery(call).recover(call.id(), call.actor()))),
             new Route("POST gap/{id}/dismiss", call -> done(recovery(call).dismiss(call.id(), call.actor()))));
 
@@ -92,6 +93,11 @@ final class GapRoutes {
         } catch (IOException e) {
             throw unreadable(e);
         }
+    }
+
+    private static Object reportLostBroker(Call call) throws SQLException {
+        recovery(call).reportLostBroker(call.actor());
+        return Call.DONE;
     }
 
     private static Instant time(Call call, String name) {

@@ -44,6 +44,14 @@ const restoreReport = (title, {actions, forOperator}) =>
 const titledList = (tone, title, lines) =>
   lines.length > 0 && notice(tone, h("strong", null, title), h("ul", null, lines.map((it) => h("li", null, it))));
 
+export const lostBrokerButton = (source) => button("Report a lost broker", () => ask({
+  title: "Is the broker lost, with its queues?",
+  text: "Delayed events and deadlines then wait until you dismiss the gap. Restart all instances before they can reach the new broker. An outage needs none of this.",
+  confirm: "Hold delayed events",
+  danger: true,
+  perform: () => source.reportLostBroker(),
+}));
+
 export const periodButton = (source) => button("Recover a period", () => ask({
   title: "Recover a period",
   text: forecastWarning("each of the first missing events"),

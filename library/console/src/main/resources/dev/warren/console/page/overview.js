@@ -1,6 +1,6 @@
 import {h} from "./dom.js";
 import {doneBy, number, plural, rate} from "./format.js";
-import {gapCard, periodButton} from "./gap.js";
+import {gapCard, lostBrokerButton, periodButton} from "./gap.js";
 import {isOpen} from "./handlers.js";
 import {icon} from "./icons.js";
 import {badge, card, detail, empty, figure, heading, timeline} from "./parts.js";
@@ -34,12 +34,13 @@ export function overviewView(source, {link, mayChange}) {
     render(overview) {
       const problems = attention(overview, link);
       const gap = overview.health.gap ?? overview.health.suspectedGap;
+      const hasBroker = /^(up$|blocked)/.test(overview.health.broker ?? "up");
       const healthy = components(overview.health).every((it) => it.up) && !gap && openBreakers(overview.health).length === 0;
       return [
         heading("Overview", {
           about: "Health and rates of this instance. Queues, outbox and dead letters are those of the whole service.",
           status: healthy ? badge("Healthy", "good") : badge("Degraded", "bad"),
-          actions: mayChange && periodButton(source.gap),
+          actions: mayChange && (hasBroker ? periodButton(source.gap) : lostBrokerButton(source.gap)),
         }),
         figures(overview),
         h("div", {class: "columns"},

@@ -51,6 +51,7 @@ export function consoleSource(get, post) {
       recoverPeriod: (period) => post("period/recover", period),
       planRestore: (snapshot) => post("restore/plan", {snapshot}),
       recoverRestore: (snapshot) => post("restore/recover", {snapshot}),
+      reportLostBroker: () => post("gap/lost-broker"),
       dismiss: (id) => post(`gap/${id}/dismiss`),
     },
 

@@ -71,6 +71,11 @@ public final class QueueRewriter {
         }
     }
 
+    /** Returns the number of messages that are ready in a queue. */
+    public long depth(String queue) throws IOException {
+        return channel.messageCount(queue);
+    }
+
     /** Takes the first messages of a queue, and appends those that the filter keeps. Returns how many it has removed. */
     public long filter(String queue, long count, Filter filter)
             throws IOException, InterruptedException, TimeoutException, SQLException {

@@ -41,6 +41,11 @@ record Candidate(Subscriber subscriber, UUID id, UUID inboxId, Delivery entry) {
                 .isPresent();
     }
 
+    /** Returns the source of the CloudEvent, which for a service of Warren ends in its name. */
+    Optional<String> source() {
+        return event(entry).map(it -> it.getSource().toString());
+    }
+
     /** Returns the id of the message whose handler has published the event. */
     Optional<UUID> cause() {
         return uuid(Headers.text(entry.properties(), "cloudEvents:causationid"));

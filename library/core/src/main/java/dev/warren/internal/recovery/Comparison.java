@@ -254,7 +254,14 @@ final class Comparison {
             tally.warnings()
                     .add(warning.formatted(event.subscriber().recipient().label(), since.get(event.subscriber())));
         }
-        if (undone != null && !(selection instanceof RestoreSelection) && event.isPublishedBy(context.service())) {
+        if (selection instanceof RestoreSelection) {
+            // No service can read another's marker, so Warren cannot tell whether the publisher was restored too.
+            if (!event.isPublishedBy(context.service())) {
+                String warning = "The events from %s count as valid. If that service was restored too, those from after"
+                        + " its backup describe lost work, so recover periods instead";
+                event.source().ifPresent(it -> tally.warnings().add(warning.formatted(it)));
+            }
+        } else if (undone != null && event.isPublishedBy(context.service())) {
             tally.warnings()
                     .add(("The service has published missing events of type %s itself. If its database was restored,"
                                     + " those from after the backup describe lost work")

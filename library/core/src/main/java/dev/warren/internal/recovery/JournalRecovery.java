@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Recovery} by comparing the journal with the database. Thread-safe. */
@@ -36,6 +38,7 @@ public final class JournalRecovery implements Recovery {
     private final GapWatch watch;
     private final Trial trial;
     private final Instant startedAt;
+    private final Lock restoring = new ReentrantLock();
     private volatile @Nullable RestoredSagas sagas;
 
     public JournalRecovery(RecoveryContext context, GapWatch watch, Trial trial) {
@@ -64,8 +67,16 @@ public final class JournalRecovery implements Recovery {
     public RestoreReport recoverRestore(Instant snapshot, String actor)
             throws SQLException, IOException, InterruptedException {
         requireActor(actor);
-        RestorePlan plan = plan(snapshot);
-        return plan == null ? NO_GAP : new RestoreRun(context, watch, Objects.requireNonNull(sagas), plan, actor).run();
+        // An operator repeats the call after a proxy's timeout, while the first one still runs.
+        restoring.lockInterruptibly();
+        try {
+            RestorePlan plan = plan(snapshot);
+            return plan == null
+                    ? NO_GAP
+                    : new RestoreRun(context, watch, Objects.requireNonNull(sagas), plan, actor).run();
+        } finally {
+            restoring.unlock();
+        }
     }
 
     /** Returns null if no gap is open. */
@@ -221,6 +232,13 @@ public final class JournalRecovery implements Recovery {
             context.table().set(transaction, "complete_until = least(complete_until, ?::timestamptz)", start);
             return row;
         });
+        watch.changed();
+    }
+
+    @Override
+    public void reportLostBroker(String actor) throws SQLException {
+        requireActor(actor);
+        new StoredGap(context.database(), context.table().service()).holdForNewBroker(actor);
         watch.changed();
     }
 

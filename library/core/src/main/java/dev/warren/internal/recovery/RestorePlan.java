@@ -27,11 +27,18 @@ final class RestorePlan {
     /** Allows for clocks, and for the time of a backup that was noted by hand. */
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
+    private static final String WAS_QUEUED = """
+            select from /*warren.*/warren_console_audit
+            where action = 'RECOVERY_COMPLETED' and starts_with(target, ?) limit 1""";
+
     final OpenGap gap;
     final RestoreSelection selection;
     final List<Subscriber> subscribers;
     final List<SagaReport> sagas;
     final DelayedStarts delayedStarts;
+
+    /** Whether an earlier call has delivered the events. They look missing until their handlers have finished. */
+    final boolean wasQueued;
 
     /** The number of messages in each held queue that has any. */
     final Map<String, Long> waiting;
@@ -78,6 +85,16 @@ final class RestorePlan {
             }
         }
         waiting = gap.awaitsOperator() ? waitingMessages(context, subscribers) : Map.of();
+        wasQueued = !Sql.select(context.database(), WAS_QUEUED, it -> true, auditPrefix(gap))
+                .isEmpty();
+    }
+
+    private static String auditPrefix(OpenGap gap) {
+        return "gap %s after a restore to ".formatted(gap.id());
+    }
+
+    String auditTarget() {
+        return auditPrefix(gap) + selection.snapshot();
     }
 
     private static void requireRestore(
@@ -102,8 +119,9 @@ final class RestorePlan {
             throw new IllegalStateException("This instance lacks a saga, or uses the old broker. Use another one");
         }
         if (gap.awaitsOperator() && context.isConsumed(Set.copyOf(ownQueues(context, subscribers)))) {
-            throw new IllegalStateException("The service's queues have a consumer. Stop the instances that use the old"
-                    + " database. A second database, such as that of staging, needs its own virtual host");
+            throw new IllegalStateException("The service's queues have a consumer. Unless another recovery is running,"
+                    + " stop the instances that use the old database. A second database, such as that of staging,"
+                    + " needs its own virtual host");
         }
     }
 
@@ -157,10 +175,19 @@ final class RestorePlan {
 
     /** @param findings what only the recovery itself has found for the operator */
     RestoreReport report(Tally events, List<String> findings, boolean closesGap) {
-        return new RestoreReport(actions(events, closesGap), forOperator(events, findings, closesGap), closesGap);
+        var actions = new ArrayList<String>();
+        if (wasQueued) {
+            actions.add("Wait for the events that an earlier call has delivered");
+        } else {
+            actions.addAll(repairs(events));
+        }
+        if (closesGap) {
+            actions.add("Close the gap, which releases delayed events and deadlines");
+        }
+        return new RestoreReport(actions, forOperator(events, findings, closesGap), closesGap);
     }
 
-    private List<String> actions(Tally events, boolean closesGap) {
+    private List<String> repairs(Tally events) {
         var lines = new ArrayList<String>();
         sagas.stream()
                 .filter(SagaReport::mustBeCancelled)
@@ -178,9 +205,6 @@ final class RestorePlan {
                         .formatted(queue, count)));
         if (gap.awaitsOperator()) {
             lines.add("Release the queues");
-        }
-        if (closesGap) {
-            lines.add("Close the gap, which releases delayed events and deadlines");
         }
         return lines;
     }

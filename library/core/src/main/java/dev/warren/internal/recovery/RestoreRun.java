@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Carries out a {@link RestorePlan}. It stores no progress: each step finds what is left to do, and the queues stay held
- * until all repairs are complete.
+ * Carries out a {@link RestorePlan}. Each repair finds what is left to do, and the queues stay held until all repairs are
+ * complete. After that, a repeated run only waits.
  */
 record RestoreRun(RecoveryContext context, GapWatch watch, RestoredSagas sagas, RestorePlan plan, String actor) {
 
@@ -27,17 +27,21 @@ record RestoreRun(RecoveryContext context, GapWatch watch, RestoredSagas sagas, 
     RestoreReport run() throws SQLException, IOException, InterruptedException {
         // This comes first because it can refuse.
         Comparison comparison = plan.comparison();
-        audit("RECOVERED");
-        // Before the queues are released, because a late reply would complete the instance.
-        var findings = new ArrayList<>(cancelFailedSagas());
-        plan.delayedStarts.park(context);
-        findings.addAll(repairQueues(comparison));
-        releaseQueues();
-        boolean isHandled = awaitHandled();
-        if (isHandled) {
-            audit("RECOVERY_COMPLETED");
+        var findings = new ArrayList<String>();
+        if (plan.wasQueued) {
+            comparison.count();
         } else {
-            findings.add("Some events are not handled yet. Look for a paused or stopped handler, and let them finish");
+            audit("RECOVERED");
+            // Before the queues are released, because a late reply would complete the instance.
+            findings.addAll(cancelFailedSagas());
+            plan.delayedStarts.park(context);
+            findings.addAll(repairQueues(comparison));
+            releaseQueues();
+        }
+        boolean isHandled = awaitHandled();
+        if (!isHandled) {
+            findings.add("Some events are not handled yet. Let a paused or slow handler finish. For a handler that was"
+                    + " not running at the first call, recover a period");
         }
         boolean closesGap = isHandled
                 && plan.isComplete(comparison.tally())
@@ -66,16 +70,20 @@ record RestoreRun(RecoveryContext context, GapWatch watch, RestoredSagas sagas, 
         }
     }
 
-    private void releaseQueues() throws SQLException {
-        Sql.transact(context.database(), transaction -> {
-            // A gap that has grown meanwhile has another id, and needs a new plan.
+    /** The audit row also tells a repeated call that it must not deliver the events again. */
+    private void releaseQueues() throws SQLException, IOException {
+        boolean isSameGap = Sql.transact(context.database(), transaction -> {
             OpenGap gap = context.table().lock(transaction, plan.gap.id());
             if (gap != null) {
                 context.table().apply(transaction, gap, new GapRules.Queued());
+                context.table().audit(transaction, "RECOVERY_COMPLETED", plan.auditTarget(), actor);
             }
-            return true;
+            return gap != null;
         });
         watch.changed();
+        if (!isSameGap) {
+            throw new IOException("the gap has grown or was closed during the recovery, so repeat the call");
+        }
     }
 
     /** A deadline must not overtake the recovered events. Returns false if their handlers make no progress. */
@@ -109,7 +117,7 @@ record RestoreRun(RecoveryContext context, GapWatch watch, RestoredSagas sagas, 
 
     private void audit(String action) throws SQLException {
         Sql.transact(context.database(), transaction -> {
-            context.table().audit(transaction, action, "restore to " + plan.selection.snapshot(), actor);
+            context.table().audit(transaction, action, plan.auditTarget(), actor);
             return true;
         });
     }

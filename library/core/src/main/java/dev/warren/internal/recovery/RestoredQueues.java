@@ -7,6 +7,7 @@ import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.FailedMessages;
 import dev.warren.internal.consume.QueueRewriter;
 import dev.warren.internal.consume.Recipient;
+import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -37,16 +39,23 @@ final class RestoredQueues {
     /** The inbox ids of the events that this run has appended. */
     private final Set<UUID> delivered = new HashSet<>();
 
+    /** The number of messages that this run has put into each queue. */
+    private final Map<String, Long> appended = new TreeMap<>();
+
+    /** Marks this run's copies. A run removes only those of earlier runs, so two at once cannot lose an event. */
+    private final long startedAt;
+
     RestoredQueues(RecoveryContext context, RestorePlan plan, Connection broker, CompletableFuture<?> stopping)
             throws IOException {
         this.context = context;
         this.plan = plan;
+        startedAt = context.clock().millis();
         queues = new QueueRewriter(broker, context.service().ownExchange());
         omissions = new GapDelivery(context, null, stopping);
         messages = new EventMessages<>(context.service(), context.contract());
     }
 
-    /** Returns a sentence for each queue that had messages which the journal has not replaced. */
+    /** Returns a sentence for each queue that has messages outside the order of the journal. */
     List<String> repair(Comparison comparison)
             throws IOException, SQLException, InterruptedException, TimeoutException {
         try {
@@ -61,9 +70,25 @@ final class RestoredQueues {
         for (Map.Entry<String, Long> waiting : plan.waiting.entrySet()) {
             String queue = waiting.getKey();
             long kept = waiting.getValue() - queues.filter(queue, waiting.getValue(), it -> keep(queue, it));
+            appended.merge(queue, kept, Long::sum);
             if (kept > 0) {
                 findings.add("Messages of %s that are handled after the recovered events, even if they are older: %s"
                         .formatted(queue, kept));
+            }
+        }
+        if (plan.gap.awaitsOperator()) {
+            findings.addAll(newArrivals());
+        }
+        return findings;
+    }
+
+    private List<String> newArrivals() throws IOException {
+        var findings = new ArrayList<String>();
+        for (Map.Entry<String, Long> it : appended.entrySet()) {
+            long arrived = queues.depth(it.getKey()) - it.getValue();
+            if (arrived > 0) {
+                findings.add("Messages that reached %s during the recovery, and can be handled before older ones: %s"
+                        .formatted(it.getKey(), arrived));
             }
         }
         return findings;
@@ -84,11 +109,13 @@ final class RestoredQueues {
 
     private void append(Candidate event) throws InterruptedException {
         Message copy = event.message();
+        BasicProperties marked = Headers.with(copy.properties(), SagaOrigin.RECOVERED, startedAt);
         try {
-            queues.append(copy.routingKey(), copy.properties(), copy.body());
+            queues.append(copy.routingKey(), marked, copy.body());
         } catch (IOException | TimeoutException e) {
             throw new UncheckedIOException(new IOException(e));
         }
+        appended.merge(copy.routingKey(), 1L, Long::sum);
         if (delivered.size() < REMEMBERED) {
             delivered.add(event.inboxId());
         }
@@ -97,13 +124,19 @@ final class RestoredQueues {
     private Optional<BasicProperties> keep(String queue, Delivery waiting) {
         Delivery message = messages.identified(waiting);
         List<Candidate> events = events(queue, message);
-        // A message for one handler can be another run's copy. If two runs removed each other's, the event would be lost.
-        boolean isReplaced = !Headers.of(message.properties()).containsKey(Recipient.HEADER)
+        boolean isReplaced = mayReplace(message.properties())
                 && events.stream().allMatch(it -> delivered.contains(it.inboxId()));
         if (!events.isEmpty() && (isReplaced || plan.selection.isOfLostPeriod(events.getFirst()))) {
             return Optional.empty();
         }
         return Optional.of(FailedMessages.passedOn(context.service(), message).properties());
+    }
+
+    /** The journal lacks the edits of a redriven dead letter. */
+    private boolean mayReplace(BasicProperties waiting) {
+        Map<String, Object> headers = Headers.of(waiting);
+        return !headers.containsKey(FailedMessages.REDRIVEN)
+                && !(headers.get(SagaOrigin.RECOVERED) instanceof Long run && run >= startedAt);
     }
 
     /** Returns the message as the event of each running subscriber that takes it from this queue. */
@@ -112,9 +145,12 @@ final class RestoredQueues {
         if (id == null) {
             return List.of();
         }
+        String addressee = Headers.text(message.properties(), Recipient.HEADER);
         var events = new ArrayList<Candidate>();
         for (Subscriber it : plan.subscribers) {
-            if (it.queue().equals(queue) && it.type().equals(message.properties().getType())) {
+            if (it.queue().equals(queue)
+                    && it.type().equals(message.properties().getType())
+                    && (addressee == null || addressee.equals(it.recipient().label()))) {
                 events.add(new Candidate(it, id, it.recipient().inboxId(id), message));
             }
         }

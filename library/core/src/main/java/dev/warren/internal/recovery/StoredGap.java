@@ -6,6 +6,7 @@ import dev.warren.messaging.recovery.Recovery;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import javax.sql.DataSource;
 
@@ -41,6 +42,29 @@ public record StoredGap(DataSource database, String service) {
             case DELIVERING -> "its events are being delivered";
             case DELIVERED -> "the journal's events are delivered, but others may be missing";
         };
+    }
+
+    /** Opens a gap that holds delayed events and deadlines, or widens the open one, as {@link Recovery} describes. */
+    public void holdForNewBroker(String actor) throws SQLException {
+        var table = new MarkerTable(service);
+        Sql.transact(database, transaction -> {
+            MarkerRow row = table.lock(transaction);
+            Instant now = Sql.select(transaction, "select now()", it -> it.time("now"))
+                    .getFirst();
+            var found = new OpenGap(
+                    UUID.randomUUID(),
+                    Gap.Cause.NEW_BROKER,
+                    now,
+                    /* isUndone= */ false,
+                    null,
+                    Set.of(),
+                    null,
+                    OpenGap.NOT_STARTED,
+                    OpenGap.Hold.DELAYED_EVENTS);
+            table.apply(transaction, row.gap(), new GapRules.Found(found));
+            table.audit(transaction, "REPORTED", "lost broker", actor);
+            return true;
+        });
     }
 
     /**

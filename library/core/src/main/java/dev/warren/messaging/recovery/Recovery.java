@@ -41,15 +41,16 @@ public interface Recovery {
      * <p>It blocks until the events are handled, or their handlers have made no progress for a minute. It then closes the
      * gap, unless events are unknown or sagas have to be compared. It does nothing if no gap is open.
      *
-     * <p>After a failure or a crash, call it again. Each event takes effect once, although a non-transactional handler
-     * can then run twice. The audit log gets {@code RECOVERED}, and {@code RECOVERY_COMPLETED} when the events are handled.
+     * <p>After a failure or a crash, call it again. It replaces the copies that an interrupted call has left in the held
+     * queues. Once the events are in the queues, a further call delivers nothing, and only waits for them. The audit log
+     * gets {@code RECOVERED} first, and {@code RECOVERY_COMPLETED} when the events are in the queues.
      *
      * @param snapshot the time to which the database was restored
      * @param actor who has decided it, for the audit log
      * @throws IllegalArgumentException if the database cannot be that of the snapshot
      * @throws IllegalStateException if the gap is not that of a restore, another database uses the queues, or this
      *     instance lacks a saga or an erasure rule. Nothing is changed then
-     * @throws IOException if the broker or the journal is unavailable
+     * @throws IOException if the broker or the journal is unavailable, or the gap has changed during the call
      */
     RestoreReport recoverRestore(Instant snapshot, String actor) throws SQLException, IOException, InterruptedException;
 
@@ -149,4 +150,13 @@ public interface Recovery {
      * @param since the comparison includes at least the events that were published from this time on
      */
     void suspect(Instant since) throws SQLException;
+
+    /**
+     * Opens a gap that holds delayed events and deadlines, so that none fires before you have repaired the loss of a
+     * broker. It needs no broker. Call it, and restart all instances, before they can reach the new one. {@link #dismiss}
+     * ends the hold.
+     *
+     * @param actor who has decided it, for the audit log
+     */
+    void reportLostBroker(String actor) throws SQLException;
 }

@@ -45,7 +45,7 @@ class ConsoleApiController {
     @Post("/{+path}")
     HttpResponse<byte[]> change(HttpRequest<?> request, String path, Caller caller, @Body JsonNode parameters) {
         // The recovery of a period also delivers the events of a gap that the shop's restore has dismissed.
-        if (path.endsWith("/recover")) {
+        if (path.endsWith("/recover") || path.startsWith("restore/")) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
                     "RECOVERY_REFUSED",
