@@ -141,7 +141,7 @@ final class DeadLetterActions {
                 // The erasure would otherwise race with the event that the discard has released.
                 expectations.none(it.first());
                 expectations.handled(List.of(it.second()));
-                expectations.check("after discarding, before erasing");
+                expectations.awaitEffects();
             }
             if (it.actions().has(ERASURE)) {
                 new ParcelWorkload(features, system, operator)

@@ -60,6 +60,11 @@ record Expectations(FeatureSet features, ParcelSystem system, Operator operator)
         Sql.update(system.database.direct, "insert into expected values (?, ?, ?)", id, effect, ROUND.name());
     }
 
+    /** Unlike {@link #check}, it accepts a dead letter whose erasure is still in the publisher's outbox. */
+    void awaitEffects() throws Exception {
+        operator.await(() -> system.checker.missing(ROUND));
+    }
+
     /** Waits until all that is expected has happened and the service is idle, and fails if anything else has happened. */
     void check(String stage) throws Exception {
         try {
