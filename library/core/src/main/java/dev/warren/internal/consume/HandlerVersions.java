@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  */
 final class HandlerVersions {
 
-    private static final String SELECT =
-            "select handler, type, since, seen_at from /*warren.*/warren_subscriptions where service = ?";
+    private static final String SELECT = """
+            select handler, type, since, seen_at, coalesce(returned_at, to_timestamp(0)) as returned_at
+            from /*warren.*/warren_subscriptions where service = ?""";
 
     /** An instance binds its queues, and the other instances learn of it, within this time after its start. */
     private static final Duration START = Duration.ofMinutes(1);
@@ -37,8 +38,11 @@ final class HandlerVersions {
     /** An instance may have run for this long after it last renewed its subscriptions. */
     private static final Duration STOP = Duration.ofMinutes(10);
 
-    /** @param handler empty for the unnamed one */
-    record Subscription(String handler, String type, Instant since, Instant seenAt) {}
+    /**
+     * @param handler empty for the unnamed one
+     * @param returnedAt when it last came back, or the epoch; an absence of under an hour leaves {@code since} as it is
+     */
+    record Subscription(String handler, String type, Instant since, Instant seenAt, Instant returnedAt) {}
 
     private final Participant service;
     private final RouteTable table;
@@ -57,7 +61,11 @@ final class HandlerVersions {
                         transaction,
                         SELECT,
                         row -> new Subscription(
-                                row.text("handler"), row.text("type"), row.time("since"), row.time("seen_at")),
+                                row.text("handler"),
+                                row.text("type"),
+                                row.time("since"),
+                                row.time("seen_at"),
+                                row.time("returned_at")),
                         service.name())));
     }
 
@@ -120,7 +128,9 @@ final class HandlerVersions {
      * @param kept one of the versions in which the event was sent
      */
     boolean getsAs(Recipient handler, String kept, BasicProperties message) {
-        if (Replays.run(message).isPresent() && peers.own().contains(new Declared(Kind.UNJOURNALLED, kept))) {
+        boolean isFromJournal =
+                Replays.run(message).isPresent() || Headers.of(message).containsKey(SagaOrigin.RECOVERED);
+        if (isFromJournal && peers.own().contains(new Declared(Kind.UNJOURNALLED, kept))) {
             return false;
         }
         Instant sentAt = message.getTimestamp() == null
@@ -146,8 +156,13 @@ final class HandlerVersions {
 
     /** Returns whether the handler may have had only the other version, before the kept one was added or came back. */
     private static boolean mayHaveRunWithout(Subscription other, Subscription kept, Instant at) {
-        return (other.since().isBefore(kept.since()) && at.isBefore(kept.since().plus(START)))
-                || other.seenAt().isAfter(kept.seenAt().plus(STOP));
+        boolean wasAddedLater =
+                other.since().isBefore(kept.since()) && at.isBefore(kept.since().plus(START));
+        boolean hasReturned = other.returnedAt().isBefore(kept.returnedAt())
+                && at.isBefore(kept.returnedAt().plus(START))
+                && at.isBefore(other.seenAt().plus(STOP));
+        boolean isReturning = other.seenAt().isAfter(kept.seenAt().plus(STOP));
+        return wasAddedLater || hasReturned || isReturning;
     }
 
     private static String storedName(Recipient handler) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.consume.HandlerVersions.Subscription;
 import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.health.Declared;
 import dev.warren.internal.health.Peers;
 import dev.warren.internal.support.Participant;
 import java.time.Duration;
@@ -27,7 +28,11 @@ class HandlerVersionsTest {
     }
 
     private static Subscription consumed(String type, int fromHour, int untilHour) {
-        return new Subscription("mail", type, hour(fromHour), hour(untilHour));
+        return new Subscription("mail", type, hour(fromHour), hour(untilHour), Instant.EPOCH);
+    }
+
+    private static Subscription returned(String type, int atHour) {
+        return new Subscription("mail", type, hour(0), hour(9), hour(atHour));
     }
 
     private static boolean getsAs(String kept, int sentAtHour, Subscription... history) {
@@ -68,8 +73,32 @@ class HandlerVersionsTest {
     }
 
     @Test
+    void an_upcast_that_a_rollback_has_brought_back_counts_only_for_later_events() {
+        assertThat(getsAs(V1, 4, returned(V1, 5), consumed(V2, 0, 9))).isFalse();
+        assertThat(getsAs(V1, 6, returned(V1, 5), consumed(V2, 0, 9))).isTrue();
+    }
+
+    @Test
+    void a_worker_that_was_down_keeps_its_versions() {
+        assertThat(getsAs(V1, 4, returned(V1, 5), returned(V2, 5))).isTrue();
+        assertThat(getsAs(V2, 4, consumed(V1, 0, 1), returned(V2, 5))).isTrue();
+    }
+
+    @Test
+    void a_version_that_the_journal_lacks_does_not_count_for_a_recovered_event() {
+        var versions = new HandlerVersions(SHOP, new RouteTable(SHOP));
+        Set<Declared> own = Set.of(new Declared(Declared.Kind.UNJOURNALLED, V1));
+        versions.update(new Peers(own, Set.of(), Set.of(), Instant.EPOCH), List.of(consumed(V1, 0, 9)));
+        var recovered = new BasicProperties.Builder()
+                .headers(Map.of(VersionsHeader.NAME, List.of(V1, V2), SagaOrigin.RECOVERED, true))
+                .build();
+
+        assertThat(versions.getsAs(new Recipient(SHOP, "mail"), V1, recovered)).isFalse();
+    }
+
+    @Test
     void the_history_of_another_handler_does_not_matter() {
-        assertThat(getsAs(V2, 5, new Subscription("", V1, hour(0), hour(9)), consumed(V2, 2, 9)))
+        assertThat(getsAs(V2, 5, new Subscription("", V1, hour(0), hour(9), Instant.EPOCH), consumed(V2, 2, 9)))
                 .isTrue();
     }
 }
