@@ -379,7 +379,7 @@ final class Description {
                     return;
                 }
                 Instant now = Instant.now();
-                Instant publishedAt = Objects.requireNonNullElse(call.message().time(), now);
+                Instant publishedAt = Objects.requireNonNullElse(call.message().time(), Instant.EPOCH);
                 var subjects = new HashMap<UUID, Instant>();
                 subjects.put(events.definition(call.event().getClass()).subjectId(call.event()), publishedAt);
                 privacy.scope().aliases(call.event()).forEach(it -> subjects.put(it, publishedAt));

@@ -1,5 +1,6 @@
 package dev.warren.internal.consume;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.Erasures;
@@ -27,12 +28,10 @@ public record ErasedDeliveries(Privacy privacy) {
             return false;
         }
         Delivery delivery = incoming.delivery();
-        Instant published = publishedBy(event);
-        Instant failed = firstFailedAt(delivery);
         return new Erasures(privacy)
                 .hasOvertaken(
                         transaction,
-                        failed.isBefore(published) ? failed : published,
+                        sentBy(event, delivery.properties()),
                         event.type(),
                         WireProperties.write(delivery.properties()),
                         delivery.body());
@@ -45,13 +44,35 @@ public record ErasedDeliveries(Privacy privacy) {
 
     /**
      * Returns the latest time at which the event can have been sent, because one that follows an erasure may be its
-     * clean-up. A delayed event states when it was due.
+     * clean-up. It is never older than its cause, even if the clock of its publisher is behind.
      */
+    static Instant sentBy(ReceivedEvent event, BasicProperties properties) {
+        Instant published = publishedBy(event);
+        Instant failed = firstFailedAt(properties);
+        Instant sent = failed.isBefore(published) ? failed : published;
+        Instant caused = causedAt(properties);
+        return caused.isAfter(sent) ? caused : sent;
+    }
+
+    private static Instant causedAt(BasicProperties properties) {
+        String cause = Headers.text(properties, "cloudEvents:causationid");
+        if (cause == null || !Predecessors.isId(cause)) {
+            return Instant.MIN;
+        }
+        UUID id = UUID.fromString(cause);
+        return id.version() == 7 ? timeOf(id) : Instant.MIN;
+    }
+
+    private static Instant timeOf(UUID id) {
+        return Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
+    }
+
+    /** A delayed event states when it was due. */
     private static Instant publishedBy(ReceivedEvent event) {
         UUID id = event.id();
         Instant stated = event.at();
         if (id.version() == 7) {
-            Instant created = Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
+            Instant created = timeOf(id);
             return stated == null || created.isAfter(stated) ? created : stated;
         }
         if (stated == null) {
@@ -61,8 +82,8 @@ public record ErasedDeliveries(Privacy privacy) {
         return stated.getNano() == 0 ? stated.plusSeconds(1) : stated;
     }
 
-    private static Instant firstFailedAt(Delivery delivery) {
-        String time = Headers.text(delivery.properties(), FailedMessages.FIRST_FAILED_AT);
+    private static Instant firstFailedAt(BasicProperties properties) {
+        String time = Headers.text(properties, FailedMessages.FIRST_FAILED_AT);
         try {
             return time == null ? Instant.MAX : Instant.parse(time);
         } catch (DateTimeParseException notATime) {

@@ -248,7 +248,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             messages.erasedIds(received.type(), received.event())
                     .forEach(it -> erased.merge(
                             it,
-                            Objects.requireNonNullElse(received.at(), now),
+                            Objects.requireNonNullElse(received.at(), Instant.EPOCH),
                             BinaryOperator.maxBy(Instant::compareTo)));
         }
     }

@@ -33,7 +33,8 @@ public record Erasures(Privacy privacy) {
 
     /**
      * Kept for good: a message that comes back months later must find it. What this transaction has already published,
-     * such as a farewell, must still be handled. Its rows are new and have never been claimed.
+     * such as a farewell, must still be handled. Its rows are new and have never been claimed. An erasure without a time
+     * keeps an earlier cutoff, because that may come from another handler of it, which has since published a clean-up.
      */
     private static final String REMEMBER = """
             insert into /*warren.*/erased_subjects (subject, erased_at, drops_before)
@@ -42,7 +43,9 @@ public record Erasures(Privacy privacy) {
                 where claimed_at > now() - interval '1 minute' and claimed_at = said_at and age(xmin) <= 0)))
             on conflict (subject) do update
             set erased_at = excluded.erased_at,
-                drops_before = greatest(erased_subjects.drops_before, excluded.drops_before)
+                drops_before = case
+                    when ?::boolean then greatest(erased_subjects.drops_before, excluded.drops_before)
+                    else coalesce(erased_subjects.drops_before, excluded.drops_before) end
             where erased_subjects.erased_at < excluded.erased_at""";
 
     private static final String CUTOFFS = """
@@ -63,7 +66,7 @@ public record Erasures(Privacy privacy) {
         erasePublished(transaction, subjects.stream().distinct().collect(Collectors.toMap(it -> it, it -> now)), now);
     }
 
-    /** @param subjects each with the time at which its erasure was published */
+    /** @param subjects each with the time at which its erasure was published, or the epoch if that is unknown */
     public void erasePublished(Connection transaction, Map<UUID, Instant> subjects, Instant now) throws SQLException {
         if (subjects.isEmpty()) {
             return;
@@ -72,11 +75,12 @@ public record Erasures(Privacy privacy) {
         for (var subject : new TreeMap<>(subjects).entrySet()) {
             Instant stated = subject.getValue();
             // The publisher's clock may be a little ahead, and all handlers of one erasure must get the same time.
-            Instant publishedAt = stated.isAfter(Instant.EPOCH) && stated.isBefore(now.plusSeconds(60)) ? stated : now;
+            boolean hasTime = stated.isAfter(Instant.EPOCH) && stated.isBefore(now.plusSeconds(60));
+            Instant publishedAt = hasTime ? stated : now;
             // A clean-up that this service publishes next has its own clock's time, in whole milliseconds.
             Instant cutoff = (publishedAt.isBefore(now) ? publishedAt : now).truncatedTo(ChronoUnit.MILLIS);
             // A service can publish an erasure and handle it several times. What it published since then must stay.
-            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt, cutoff) > 0) {
+            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt, cutoff, hasTime) > 0) {
                 new ErasedWaitingEvents(this).erase(transaction, subject.getKey(), publishedAt, now);
             }
             new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);

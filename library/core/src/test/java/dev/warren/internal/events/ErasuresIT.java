@@ -124,6 +124,20 @@ class ErasuresIT {
     }
 
     @Test
+    void a_second_handler_of_an_erasure_without_a_time_keeps_the_clean_up_of_the_first() throws SQLException {
+        try (Connection transaction = tables.database.getConnection()) {
+            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), NOW);
+            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), NOW.plusSeconds(2));
+
+            byte[] body = bytes("name of " + ada);
+            assertThat(erasures.hasOvertaken(transaction, NOW.minusSeconds(1), "person.v1", new byte[0], body))
+                    .isTrue();
+            assertThat(erasures.hasOvertaken(transaction, NOW.plusSeconds(1), "person.v1", new byte[0], body))
+                    .isFalse();
+        }
+    }
+
+    @Test
     void an_erasure_waits_for_a_letter_that_is_being_stored_and_takes_it_along() throws Exception {
         try (Connection storing = tables.database.getConnection()) {
             storing.setAutoCommit(false);
