@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.Workshop.Job;
 import dev.warren.Workshop.Note;
+import dev.warren.messaging.NonRetryableException;
 import dev.warren.messaging.database.Sql;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -81,6 +82,27 @@ class HandlerReleasesIT {
         workshop.start(twoNamed(workshop.service()));
 
         await().untilAsserted(() -> assertThat(workshop.done()).containsExactlyInAnyOrder("a waiting", "b waiting"));
+    }
+
+    @Test
+    void the_dead_letter_of_a_renamed_handler_says_how_to_pass_it_to_the_new_name() throws Exception {
+        Warren.Handler<Job> failing = (job, transaction) -> {
+            throw new NonRetryableException("not yet");
+        };
+        Warren old = workshop.start(workshop.service().handler("old", Job.class, it -> it.transactional(failing)));
+        workshop.publish(new Job("parked"));
+        var letter = workshop.awaitDeadLetters(1).getFirst();
+        old.close();
+        workshop.execute("update warren_instances set removed_before = now()");
+        Warren renamed = workshop.start(workshop.service().handler("new", Job.class, it -> it.transactional(storeJob)));
+
+        renamed.deadLetters().redrive(letter.id(), false, "operator");
+        String reason = workshop.awaitDeadLetters(1).getFirst().reason();
+        assertThat(reason).contains("update dead_letters");
+        workshop.execute(reason.substring(reason.indexOf("update dead_letters")).replace("NEW", "new"));
+        renamed.deadLetters().redrive(letter.id(), false, "operator");
+
+        await().untilAsserted(() -> assertThat(workshop.done()).containsExactly("parked"));
     }
 
     @Test

@@ -186,6 +186,18 @@ class PublisherChangesIT {
     }
 
     @Test
+    void an_upcast_parks_the_newer_versions_of_a_subject_if_one_has_no_counterpart() throws Exception {
+        workshop.start(billsNewVersion().upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
+
+        send(new OrderedV1("even"), new Ordered("even", "web"), new OrderedV1("even"), new Ordered("even", "phone"));
+        send(new Ordered("uneven", "web"), new OrderedV1("uneven"), new Ordered("uneven", "phone"));
+
+        assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("has not paired"));
+        await().until(() -> skipped() == 2 && workshop.done().size() == 3);
+        assertThat(workshop.done()).containsExactlyInAnyOrder("even", "even", "uneven");
+    }
+
+    @Test
     void ordered_events_stay_in_order_while_an_upcast_skips_their_second_copies() throws Exception {
         workshop.start(workshop.service()
                 .upcast(BookedV1.class, Booked.class, old -> new Booked(old.account(), old.number()))
@@ -305,6 +317,23 @@ class PublisherChangesIT {
                         row -> VersionsHeader.read(WireProperties.read(row.bytes("properties")))
                                 .size()))
                 .containsExactlyInAnyOrder(2, 2, 1);
+    }
+
+    @Test
+    void a_further_event_ends_the_pairing_of_the_stored_ones() throws Exception {
+        Instant later = Instant.now().plus(Duration.ofDays(1));
+        sales.transact(it -> List.of(
+                sales.publishAt(later, it, new OrderedV1("even")),
+                sales.publishAt(later, it, new Ordered("even", "web")),
+                sales.publishAt(later, it, new OrderedV1("uneven")),
+                sales.publishAt(later, it, new Ordered("uneven", "web")),
+                sales.publishAt(later, it, new OrderedV1("uneven"))));
+
+        List<Boolean> paired = Sql.select(
+                salesDatabase,
+                "select properties from outbox",
+                row -> VersionsHeader.isPaired(WireProperties.read(row.bytes("properties"))));
+        assertThat(paired).containsExactlyInAnyOrder(true, true, false, false, false);
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes every decision about a delivery, which {@link Deliveries} then performs. It also reports a delivery that has
@@ -96,7 +98,7 @@ record Dispatcher(
         String reason = "%s does not consume %s: it consumes %s. %s"
                 .formatted(recipient.label(), type, consumed, ADD_VERSION);
         if (VersionsHeader.read(delivery.properties()).stream().anyMatch(consumed::contains)) {
-            reason += ". It was also sent in a consumed version, so discard this copy if that one was handled";
+            reason += ". It may also have been sent in a consumed version, so discard this copy if that one was handled";
         }
         return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }
@@ -153,25 +155,57 @@ record Dispatcher(
                     case EVENT -> event.id();
                     case EVENT_AND_DESTINATIONS -> forwardedId(event, destinations);
                 };
-                boolean isSecondCopy = here.filter(it -> versions.isSecondCopy(it.recipient(), delivery))
-                        .isPresent();
-                yield new Action.Forward(delivery, event, destinations, inboxId, here, isSecondCopy);
+                yield forward(delivery, event, destinations, inboxId, here);
             }
         };
+    }
+
+    private Action forward(
+            Delivery delivery,
+            ReceivedEvent event,
+            List<Destination> destinations,
+            @Nullable UUID inboxId,
+            Optional<Route> here) {
+        boolean isSecondCopy = here.filter(it -> versions.isSecondCopy(it.recipient(), delivery))
+                .isPresent();
+        Optional<Action> parked =
+                isSecondCopy ? Optional.empty() : here.flatMap(it -> parkIfDoubtful(delivery, event, it));
+        if (parked.isEmpty()) {
+            return new Action.Forward(delivery, event, destinations, inboxId, here, isSecondCopy);
+        }
+        if (destinations.isEmpty()) {
+            return parked.get();
+        }
+        // The others must still get the event, so this handler gets a copy too, and parks that.
+        Stream<Destination> own = here.stream().map(it -> new Destination(it.recipient(), it.queue()));
+        List<Destination> all = Stream.concat(destinations.stream(), own).toList();
+        return new Action.Forward(delivery, event, all, inboxId, Optional.empty(), /* isSecondCopy= */ false);
+    }
+
+    /** Returns empty unless the handler may also get the event in an older version. */
+    private Optional<Action> parkIfDoubtful(Delivery delivery, ReceivedEvent event, Route route) {
+        for (String older : VersionsHeader.older(delivery.properties())) {
+            if (mayGetToo(route.recipient(), older, event.type(), delivery)) {
+                String doubt = VersionsHeader.isPaired(delivery.properties())
+                        ? "This event was also sent as %s while the versions of its handler were changing"
+                                .formatted(older)
+                        : "An event of this subject was also sent as %s, and the publisher has not paired the versions"
+                                .formatted(older);
+                String reason = doubt + ", so it could take effect twice. Discard this copy if the event was handled in"
+                        + " that version, and otherwise redrive it";
+                return Optional.of(new Action.Fail(delivery, Outcome.Failed.permanent(reason)));
+            }
+        }
+        return Optional.empty();
     }
 
     private Action handle(Delivery delivery, ReceivedEvent event, Route route) {
         if (versions.isSecondCopy(route.recipient(), delivery)) {
             return new Action.Handle(delivery, event, route, /* isSecondCopy= */ true);
         }
-        for (String older : VersionsHeader.older(delivery.properties())) {
-            if (mayGetToo(route.recipient(), older, event.type(), delivery)) {
-                String reason = ("This event was also sent as %s while the versions of its handler were changing, so"
-                                + " it could take effect twice. Discard this copy if the other one was handled, and"
-                                + " otherwise redrive it")
-                        .formatted(older);
-                return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
-            }
+        Optional<Action> parked = parkIfDoubtful(delivery, event, route);
+        if (parked.isPresent()) {
+            return parked.get();
         }
         if (!order.isMissing(route.recipient(), event, delivery.properties()) || messages.isForeign(delivery)) {
             return new Action.Handle(delivery, event, route, /* isSecondCopy= */ false);
@@ -200,11 +234,25 @@ record Dispatcher(
         Recipient recipient = table.recipient(queue, delivery);
         return postponement(queue, delivery).orElseGet(() -> {
             String problem = noHandler(recipient.label(), type);
+            String name = recipient.name();
+            if (name != null && !table.hasHandler(name)) {
+                return new Action.Fail(delivery, Outcome.Failed.permanent(problem + ". " + forMissingName(recipient)));
+            }
             boolean needsBinding =
                     table.routes(type).stream().anyMatch(it -> it.queue().equals(queue));
             String reason = needsBinding ? problem : withRemedy(problem, queue, delivery);
             return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
         });
+    }
+
+    /** The hash includes the label. With the old one, a second failure would add a row instead of reopening this one. */
+    private String forMissingName(Recipient recipient) {
+        return """
+                Start an instance that has this handler and redrive the event, or discard it if the handler was \
+                removed. If it was renamed to NEW, run this in Warren's schema, and then redrive: \
+                update dead_letters set handler = '%1$sNEW', \
+                body_hash = sha256(convert_to('%1$sNEW ', 'UTF8') || body) \
+                where handler = '%2$s' and status = 'PARKED'""".formatted(Recipient.labelPrefix(service), recipient.label());
     }
 
     private Target target(String queue, Delivery delivery) {

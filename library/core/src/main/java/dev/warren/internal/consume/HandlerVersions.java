@@ -128,6 +128,9 @@ final class HandlerVersions {
      * @param kept one of the versions in which the event was sent
      */
     boolean getsAs(Recipient handler, String kept, BasicProperties message) {
+        if (!VersionsHeader.isPaired(message)) {
+            return false;
+        }
         boolean isFromJournal =
                 Replays.run(message).isPresent() || Headers.of(message).containsKey(SagaOrigin.RECOVERED);
         if (isFromJournal && peers.own().contains(new Declared(Kind.UNJOURNALLED, kept))) {
@@ -136,6 +139,7 @@ final class HandlerVersions {
         Instant sentAt = message.getTimestamp() == null
                 ? Instant.EPOCH
                 : message.getTimestamp().toInstant();
+        boolean wasDeliveredBefore = Headers.of(message).containsKey(FailedMessages.EXCHANGE);
         List<String> sent = VersionsHeader.read(message);
         List<Subscription> history = subscriptions.stream()
                 .filter(it -> it.handler().equals(storedName(handler)) && Versions.areSameEvent(it.type(), kept))
@@ -147,7 +151,9 @@ final class HandlerVersions {
             boolean wasPreferred = sent.contains(other.type())
                     && Versions.isOlder(other.type(), kept)
                     && sentAt.isBefore(other.seenAt().plus(STOP));
-            if (wasPreferred || current.isEmpty() || mayHaveRunWithout(other, current.get(), sentAt)) {
+            if (wasPreferred
+                    || current.isEmpty()
+                    || mayHaveRunWithout(other, current.get(), sentAt, wasDeliveredBefore)) {
                 return false;
             }
         }
@@ -155,10 +161,13 @@ final class HandlerVersions {
     }
 
     /** Returns whether the handler may have had only the other version, before the kept one was added or came back. */
-    private static boolean mayHaveRunWithout(Subscription other, Subscription kept, Instant at) {
+    private static boolean mayHaveRunWithout(Subscription other, Subscription kept, Instant at, boolean wasDeliveredBefore) {
         boolean wasAddedLater =
                 other.since().isBefore(kept.since()) && at.isBefore(kept.since().plus(START));
-        boolean hasReturned = other.returnedAt().isBefore(kept.returnedAt())
+        // Versions that return together overwrite the record of a rollback, which a retry or a dead letter can outlast.
+        boolean mayHaveReturnedAlone = other.returnedAt().isBefore(kept.returnedAt())
+                || (wasDeliveredBefore && !other.type().equals(kept.type()));
+        boolean hasReturned = mayHaveReturnedAlone
                 && at.isBefore(kept.returnedAt().plus(START))
                 && at.isBefore(other.seenAt().plus(STOP));
         boolean isReturning = other.seenAt().isAfter(kept.seenAt().plus(STOP));

@@ -52,6 +52,11 @@ public final class RouteTable {
         return !ofOtherTypes.isEmpty();
     }
 
+    boolean hasHandler(String name) {
+        return namedByQueue.values().stream()
+                .anyMatch(it -> name.equals(it.recipient().name()));
+    }
+
     Optional<Route> ofQueue(String queue) {
         return Optional.ofNullable(namedByQueue.get(queue));
     }

@@ -3,19 +3,44 @@ package dev.warren.internal.events;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.support.Versions;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 
-/** The header that lists the versions in which an event was sent. A consumer of one of them skips the others. */
+/**
+ * The header that lists the versions in which one transaction sent events of one name and subject. A consumer of one
+ * version skips the others only if the list ends with {@link #PAIRED}.
+ */
 public final class VersionsHeader {
 
     public static final String NAME = "warren-versions";
 
+    /** Says that each version was sent equally often. Earlier releases ignore it, as a version that nobody consumes. */
+    public static final String PAIRED = "paired";
+
     private VersionsHeader() {}
 
+    /** Returns the header's value, given the type of each message with one {@link #key}. */
+    public static List<String> of(List<String> sent) {
+        var value = new ArrayList<String>(new TreeSet<>(sent));
+        if (value.size() > 1 && value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size())) {
+            value.add(PAIRED);
+        }
+        return List.copyOf(value);
+    }
+
     public static List<String> read(BasicProperties properties) {
+        return entries(properties).stream().filter(it -> !it.equals(PAIRED)).toList();
+    }
+
+    /** Returns whether this message has a counterpart in each listed version. */
+    public static boolean isPaired(BasicProperties properties) {
+        return entries(properties).contains(PAIRED);
+    }
+
+    private static List<String> entries(BasicProperties properties) {
         return Headers.of(properties).get(NAME) instanceof List<?> types
                 ? types.stream().map(it -> String.valueOf(Headers.text(it))).toList()
                 : List.of();
@@ -33,13 +58,15 @@ public final class VersionsHeader {
         if (messages.size() < 2) {
             return messages;
         }
-        var types = new HashMap<String, Set<String>>();
-        messages.forEach(it -> types.computeIfAbsent(key(it.properties()), key -> new TreeSet<>())
+        var types = new HashMap<String, List<String>>();
+        messages.forEach(it -> types.computeIfAbsent(key(it.properties()), key -> new ArrayList<>())
                 .add(it.properties().getType()));
+        var values = new HashMap<String, List<String>>();
+        types.forEach((key, sent) -> values.put(key, of(sent)));
         return messages.stream()
                 .map(message -> {
-                    var sent = types.getOrDefault(key(message.properties()), Set.of());
-                    return sent.size() > 1 ? message.withHeader(NAME, List.copyOf(sent)) : message;
+                    List<String> value = values.getOrDefault(key(message.properties()), List.of());
+                    return value.size() > 1 ? message.withHeader(NAME, value) : message;
                 })
                 .toList();
     }

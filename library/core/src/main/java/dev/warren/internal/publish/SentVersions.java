@@ -1,5 +1,6 @@
 package dev.warren.internal.publish;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.VersionsHeader;
@@ -9,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +27,20 @@ final class SentVersions {
 
     private static final int MOST_REMEMBERED = 10_000;
 
+    /** Each message can change the header of all before it, so further ones of a name and subject stay unpaired. */
+    private static final int MOST_PAIRED = 200;
+
+    private static final String SELECT = "select id, properties from /*warren.*/outbox where id = any(?)";
+
+    private static final String UPDATE = """
+            update /*warren.*/outbox set properties = (?::bytea[])[array_position(?::uuid[], id)] where id = any(?)""";
+
     private record Key(long transaction, String event) {}
 
-    /** @param types shared with the messages, which wait in memory for the commit and so get a later version too */
-    private record Sent(CopyOnWriteArrayList<String> types, List<UUID> rows) {}
+    /** @param header shared with the messages, which wait in memory for the commit and so get a later value too */
+    private record Sent(CopyOnWriteArrayList<String> header, Set<String> types, List<UUID> rows) {}
+
+    private record Stored(UUID id, BasicProperties properties) {}
 
     private final Set<String> withOtherVersions;
     private final Map<Key, Sent> recent = Collections.synchronizedMap(new LinkedHashMap<Key, Sent>() {
@@ -54,21 +66,37 @@ final class SentVersions {
         long id = Sql.select(transaction, "select txid_current() as id", row -> row.number("id"))
                 .getFirst();
         Sent sent = recent.computeIfAbsent(
-                new Key(id, event), key -> new Sent(new CopyOnWriteArrayList<>(), new ArrayList<>()));
-        if (sent.types().addIfAbsent(type)) {
-            for (UUID row : sent.rows()) {
-                rewrite(transaction, row, sent.types());
-            }
+                new Key(id, event), key -> new Sent(new CopyOnWriteArrayList<>(), new HashSet<>(), new ArrayList<>()));
+        boolean isNewType = sent.types().add(type);
+        boolean mayBePaired = sent.rows().size() < MOST_PAIRED || sent.header().contains(VersionsHeader.PAIRED);
+        if (sent.rows().isEmpty()) {
+            sent.header().add(type);
+        } else if (isNewType || (sent.types().size() > 1 && mayBePaired)) {
+            List<String> header = rewrite(transaction, sent.rows(), type);
+            sent.header().clear();
+            sent.header().addAll(header);
         }
         sent.rows().add(message.id());
-        return message.withHeader(VersionsHeader.NAME, sent.types());
+        return message.withHeader(VersionsHeader.NAME, sent.header());
     }
 
-    private static void rewrite(Connection transaction, UUID id, List<String> types) throws SQLException {
-        String select = "select properties from /*warren.*/outbox where id = ?";
-        for (var stored : Sql.select(transaction, select, row -> WireProperties.read(row.bytes("properties")), id)) {
-            byte[] properties = WireProperties.write(Headers.with(stored, VersionsHeader.NAME, types));
-            Sql.update(transaction, "update /*warren.*/outbox set properties = ? where id = ?", properties, id);
+    /** Returns the header that it has stored. It counts the rows, because a savepoint may have rolled some back. */
+    private static List<String> rewrite(Connection transaction, List<UUID> rows, String addedType) throws SQLException {
+        List<Stored> stored = Sql.select(
+                transaction,
+                SELECT,
+                row -> new Stored(row.id("id"), WireProperties.read(row.bytes("properties"))),
+                Sql.ids(rows));
+        var types = new ArrayList<String>(List.of(addedType));
+        stored.forEach(it -> types.add(it.properties().getType()));
+        List<String> header = VersionsHeader.of(types);
+        if (!stored.isEmpty()) {
+            byte[][] properties = stored.stream()
+                    .map(it -> WireProperties.write(Headers.with(it.properties(), VersionsHeader.NAME, header)))
+                    .toArray(byte[][]::new);
+            Sql.Values ids = Sql.array("uuid", stored, Stored::id);
+            Sql.update(transaction, UPDATE, new Sql.Values("bytea", properties), ids, ids);
         }
+        return header;
     }
 }

@@ -21,6 +21,7 @@ class HandlerVersionsTest {
 
     private static final String V1 = "order.placed.v1";
     private static final String V2 = "order.placed.v2";
+    private static final List<String> PAIR = VersionsHeader.of(List.of(V1, V2));
     private static final Participant SHOP = new Participant("shop", "shop", Set.of(V1, V2));
 
     private static Instant hour(int number) {
@@ -36,13 +37,35 @@ class HandlerVersionsTest {
     }
 
     private static boolean getsAs(String kept, int sentAtHour, Subscription... history) {
+        return getsAsWith(Map.of(VersionsHeader.NAME, PAIR), kept, sentAtHour, history);
+    }
+
+    private static boolean getsAsWith(
+            Map<String, Object> headers, String kept, int sentAtHour, Subscription... history) {
         var versions = new HandlerVersions(SHOP, new RouteTable(SHOP));
         versions.update(Peers.NONE, List.of(history));
         var message = new BasicProperties.Builder()
                 .timestamp(Date.from(hour(sentAtHour)))
-                .headers(Map.of(VersionsHeader.NAME, List.of(V1, V2)))
+                .headers(headers)
                 .build();
         return versions.getsAs(new Recipient(SHOP, "mail"), kept, message);
+    }
+
+    @Test
+    void a_version_does_not_count_unless_the_publisher_has_paired_it() {
+        Map<String, Object> unpaired = Map.of(VersionsHeader.NAME, List.of(V1, V2));
+
+        assertThat(getsAsWith(unpaired, V1, 4, consumed(V1, 0, 9))).isFalse();
+        assertThat(getsAsWith(unpaired, V2, 4, consumed(V2, 0, 9))).isFalse();
+    }
+
+    @Test
+    void a_retry_from_before_a_downtime_may_also_be_from_before_a_rollback() {
+        Map<String, Object> retry = Map.of(VersionsHeader.NAME, PAIR, FailedMessages.EXCHANGE, "order.events");
+
+        assertThat(getsAsWith(retry, V1, 4, returned(V1, 5), returned(V2, 5))).isFalse();
+        assertThat(getsAsWith(retry, V1, 6, returned(V1, 5), returned(V2, 5))).isTrue();
+        assertThat(getsAsWith(retry, V1, 4, returned(V1, 5))).isTrue();
     }
 
     @Test
@@ -90,7 +113,7 @@ class HandlerVersionsTest {
         Set<Declared> own = Set.of(new Declared(Declared.Kind.UNJOURNALLED, V1));
         versions.update(new Peers(own, Set.of(), Set.of(), Instant.EPOCH), List.of(consumed(V1, 0, 9)));
         var recovered = new BasicProperties.Builder()
-                .headers(Map.of(VersionsHeader.NAME, List.of(V1, V2), SagaOrigin.RECOVERED, true))
+                .headers(Map.of(VersionsHeader.NAME, PAIR, SagaOrigin.RECOVERED, true))
                 .build();
 
         assertThat(versions.getsAs(new Recipient(SHOP, "mail"), V1, recovered)).isFalse();

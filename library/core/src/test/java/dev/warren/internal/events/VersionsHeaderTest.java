@@ -28,4 +28,18 @@ class VersionsHeaderTest {
                 .map(it -> VersionsHeader.read(it.properties()))
                 .containsExactly(both, both, List.of(), List.of());
     }
+
+    @Test
+    void versions_are_paired_only_if_each_is_sent_equally_often() {
+        var decided = List.of(
+                event("order.placed.v1", "even"),
+                event("order.placed.v2", "even"),
+                event("order.placed.v1", "uneven"),
+                event("order.placed.v2", "uneven"),
+                event("order.placed.v2", "uneven"));
+
+        assertThat(VersionsHeader.addToAll(decided))
+                .map(it -> VersionsHeader.isPaired(it.properties()))
+                .containsExactly(true, true, false, false, false);
+    }
 }
