@@ -56,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -396,11 +397,18 @@ class ChangedValuesTest {
     }
 
     private static Object readForeign(String json) {
+        return readForeign(Charged.class, null, json);
+    }
+
+    private static <E> Object readForeign(Class<E> type, @Nullable String contentType, String json) {
         var consumer = Warren.service("ledger")
-                .consumes(Charged.class, from -> from.queue("charges"))
-                .on(Charged.class, (it, transaction) -> {});
+                .consumes(type, from -> from.queue("charges"))
+                .on(type, (it, transaction) -> {});
         var messages = new EventMessages<>(consumer.participant(), consumer.contract());
-        var properties = new BasicProperties.Builder().messageId("1").build();
+        var properties = new BasicProperties.Builder()
+                .messageId("1")
+                .contentType(contentType)
+                .build();
         Delivery delivery =
                 messages.identified(PlainMessages.from("charges", Delivery.stored(properties, bytes(json))));
         return messages.read(delivery.properties(), delivery.body()).event();
@@ -412,6 +420,32 @@ class ChangedValuesTest {
         assertThatThrownBy(() -> readForeign("{'order':'A','amount':19.99}")).hasMessageContaining("would lose digits");
         assertThatThrownBy(() -> readForeign("{'data':{'order':'A','amount':5}}"))
                 .hasMessageContaining("none of the fields of Charged");
+    }
+
+    @Event(TYPE)
+    record TillVisit(String id, String order) {}
+
+    @Event(TYPE)
+    record TillUpload(String id, String order, Map<String, Object> data) {}
+
+    @Event(TYPE)
+    record TillEnvelope(String id, TillVisit data) {}
+
+    @Event(TYPE)
+    record TillAttributes(String source, @Nullable String subject) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application/cloudevents+json", "application/json"})
+    void a_structured_cloud_event_from_an_existing_queue_needs_a_class_for_its_envelope(String contentType) {
+        String json = "{'specversion':'1.0','id':'1','source':'/till','type':'visit','data':{'id':'7','order':'A'}}";
+
+        assertThatThrownBy(() -> readForeign(TillVisit.class, contentType, json))
+                .hasMessageContaining("Envelope(String specversion, TillVisit data)");
+        assertThatThrownBy(() -> readForeign(TillUpload.class, contentType, json))
+                .hasMessageContaining("structured CloudEvent");
+        assertThat(readForeign(TillEnvelope.class, contentType, json))
+                .isEqualTo(new TillEnvelope("1", new TillVisit("7", "A")));
+        assertThat(readForeign(TillAttributes.class, contentType, json)).isEqualTo(new TillAttributes("/till", null));
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.warren.internal.jdbc.Migrated;
 import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaDefinition;
+import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,9 @@ class ErasedIdTypesIT {
                     .on(erasing, (event, transaction) -> {})
                     .on(Registered.class, refuse)
                     .on(Invoiced.class, refuse));
+            String inUpperCase = ANN.toString().toUpperCase(Locale.ROOT);
             consumer.transact(it -> consumer.startSaga(it, WELCOME, new Welcome(1, ANN.toString()))
+                    && consumer.startSaga(it, WELCOME, new Welcome(3, inUpperCase))
                     && consumer.startSaga(it, WELCOME, new Welcome(2, BOB.toString())));
             try (var crm = Warren.service("crm")
                     .database(crmDatabase)

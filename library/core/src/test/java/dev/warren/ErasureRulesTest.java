@@ -10,6 +10,7 @@ import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
 import dev.warren.saga.SagaDefinition;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,17 @@ class ErasureRulesTest {
 
         assertThat(erasesAnn("library.reviewed.v1", ANN, BOB)).isTrue();
         assertThat(erasesAnn("library.reviewed.v1", BOB, ANN)).isFalse();
+    }
+
+    @Test
+    void a_subject_may_be_the_text_of_the_persons_uuid_in_upper_case() {
+        library.publishes(MemberLeft.class).erasesSubjectOn(MemberLeft.class);
+        byte[] properties = WireProperties.write(new BasicProperties());
+        String text = ANN.toString().toUpperCase(Locale.ROOT);
+        byte[] body = "{\"readerId\":\"%s\"}".formatted(text).getBytes(UTF_8);
+
+        assertThat(scope().includesMessage(ANN, "library.reader-moved.v2", properties, body))
+                .isTrue();
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -108,6 +109,22 @@ class SagaRepliesIT {
                 .anyMatch(it -> it.reason().contains("correlate(Revoked.class"));
         start(warren, saga, new Order("early", null));
         awaitPosition(warren, "order", "early", "COMPLETED");
+    }
+
+    @Test
+    void an_event_that_has_the_uuid_of_an_active_instance_in_another_case_is_a_dead_letter() throws Exception {
+        var saga = saga("order").step("pay", s -> s.completesOn(Settled.class).noTimeout());
+        Warren warren = workshop.start(service(workshop, saga).publishes(Settled.class));
+        String lower = "e621e1f8-c36c-495a-93fc-0c247a3e6e5f";
+        String upper = "0198C5A4-7B1E-7C3D-9A52-6F0E8D2B4C17";
+        start(warren, saga, new Order(lower, null));
+        start(warren, saga, new Order(upper, null));
+
+        workshop.publish(
+                new Settled(lower.toUpperCase(Locale.ROOT), "first", 1),
+                new Settled(upper.toLowerCase(Locale.ROOT), "second", 1));
+
+        assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("correlate(Settled.class"));
     }
 
     @Test

@@ -108,11 +108,20 @@ public final class MisnamedFields {
         }
     }
 
-    /** Refuses a message of which every field was skipped. Reads only up to its first known field. */
+    /**
+     * Refuses a message of which every field was skipped, or of which only the envelope was read. Reads any other only
+     * up to its first known field.
+     */
     void requireKnownField(byte[] json, Object event) throws IOException {
         for (var unknown : unknownFields.entrySet()) {
             Class<?> owner = unknown.getKey();
             boolean isRoot = owner.isInstance(event) || owner.getName().contains("Builder");
+            // Warren sends no envelope in a body, so such fields are the publisher's own.
+            if (isRoot
+                    && unknown.getValue().contains(CloudEventEnvelope.VERSION)
+                    && !MessageSource.current().sendsZeros()) {
+                new CloudEventEnvelope(JSON.readTree(json)).requireDescribedBy(event.getClass(), unknown.getValue());
+            }
             if (isRoot && hasOnly(unknown.getValue(), json)) {
                 throw new ChangedValueException("""
                         the message has none of the fields of %s. Give the class the publisher's names and nesting, \

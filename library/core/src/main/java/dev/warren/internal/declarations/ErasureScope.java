@@ -131,7 +131,7 @@ public record ErasureScope(
         var message = StoredMessage.of(properties, body);
         var subjects = new HashSet<UUID>(message.subjects());
         readSubject(type, message).ifPresent(subjects::add);
-        boolean isSubject = subjects.contains(person) || subjects.contains(Subjects.id(person.toString()));
+        boolean isSubject = Subjects.idsOf(person).stream().anyMatch(subjects::contains);
         if (type != null && !mayInclude(type)) {
             if (isSubject) {
                 warnOfKept(type, message, "its class is not listed");

@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SagaKeyFields {
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /**
      * @param source describes the value in an error message
@@ -100,10 +102,22 @@ final class SagaKeyFields {
                             || !NUMBER.matcher(plain.toString()).matches())) {
                 keys.putIfAbsent(value.toString(), candidate.source());
                 keys.putIfAbsent(plain.toString(), candidate.source());
+                otherSpellings(plain.toString()).forEach(it -> keys.putIfAbsent(it, candidate.source()));
                 idClasses.wrappersOf(plain).forEach(it -> keys.putIfAbsent(it.toString(), candidate.source()));
             }
         }
         return keys;
+    }
+
+    /** Swift and SQL Server write a UUID in upper case. Only a key that is a text can have that form. */
+    private List<String> otherSpellings(String text) {
+        if (!ID.matcher(text).matches()) {
+            return List.of();
+        }
+        String lower = text.toLowerCase(Locale.ROOT);
+        return sample.filter(it -> it.key() instanceof String).isPresent()
+                ? List.of(lower, text.toUpperCase(Locale.ROOT))
+                : List.of(lower);
     }
 
     private List<Candidate> candidatesIn(Class<?> type) {

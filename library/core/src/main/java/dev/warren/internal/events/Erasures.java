@@ -87,7 +87,7 @@ public record Erasures(Privacy privacy) {
         }
         // A saga's data may hold the person's UUID as a text, and then its instance is stored under the hash.
         List<UUID> persons = subjects.keySet().stream()
-                .flatMap(it -> Subjects.isDerived(it) ? Stream.of(it) : Stream.of(it, Subjects.id(it.toString())))
+                .flatMap(it -> Subjects.isDerived(it) ? Stream.of(it) : Subjects.idsOf(it).stream())
                 .distinct()
                 .toList();
         ErasedSagas.expire(transaction, privacy.scope(), Sql.ids(persons), now);

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,6 +81,12 @@ public final class Subjects {
                         && wrapped(subject.getClass()).isPresent()
                 ? id(unwrapped(subject))
                 : UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the ids of a UUID as a subject: itself, and those of its text in lower and in upper case. */
+    public static List<UUID> idsOf(UUID subject) {
+        String text = subject.toString();
+        return List.of(subject, id(text), id(text.toUpperCase(Locale.ROOT)));
     }
 
     /** Returns the value in an id class, such as {@code CustomerId(UUID value)}, or else the subject. */
