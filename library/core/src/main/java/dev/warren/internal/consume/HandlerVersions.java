@@ -116,7 +116,7 @@ final class HandlerVersions {
     /** Returns whether a handler gets the event through the upcast of an older version too. */
     boolean isSecondCopy(Recipient handler, Delivery delivery) {
         var properties = delivery.properties();
-        return VersionsHeader.older(properties).stream()
+        return VersionsHeader.isPaired(properties) && VersionsHeader.older(properties).stream()
                 .anyMatch(older -> consumes(handler, older)
                         && table.afterUpcasts(older).equals(table.afterUpcasts(properties.getType()))
                         && getsAs(handler, older, properties));
@@ -128,7 +128,7 @@ final class HandlerVersions {
      * @param kept one of the versions in which the event was sent
      */
     boolean getsAs(Recipient handler, String kept, BasicProperties message) {
-        if (!VersionsHeader.isPaired(message)) {
+        if (VersionsHeader.isUnpaired(message)) {
             return false;
         }
         boolean isFromJournal =

@@ -10,34 +10,42 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The header that lists the versions in which one transaction sent events of one name and subject. A consumer of one
- * version skips the others only if the list ends with {@link #PAIRED}.
+ * The header that lists the versions in which one transaction sent events of one name and subject. Its last entry says
+ * whether each version was sent equally often. Earlier releases write no such entry, and ignore it as a version that
+ * they do not consume.
  */
 public final class VersionsHeader {
 
     public static final String NAME = "warren-versions";
 
-    /** Says that each version was sent equally often. Earlier releases ignore it, as a version that nobody consumes. */
     public static final String PAIRED = "paired";
+
+    private static final String UNPAIRED = "unpaired";
 
     private VersionsHeader() {}
 
     /** Returns the header's value, given the type of each message with one {@link #key}. */
     public static List<String> of(List<String> sent) {
         var value = new ArrayList<String>(new TreeSet<>(sent));
-        if (value.size() > 1 && value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size())) {
-            value.add(PAIRED);
+        if (value.size() > 1) {
+            boolean isEven = value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size());
+            value.add(isEven ? PAIRED : UNPAIRED);
         }
         return List.copyOf(value);
     }
 
     public static List<String> read(BasicProperties properties) {
-        return entries(properties).stream().filter(it -> !it.equals(PAIRED)).toList();
+        return entries(properties).stream().filter(it -> !it.equals(PAIRED) && !it.equals(UNPAIRED)).toList();
     }
 
     /** Returns whether this message has a counterpart in each listed version. */
     public static boolean isPaired(BasicProperties properties) {
         return entries(properties).contains(PAIRED);
+    }
+
+    /** Returns whether the publisher has found that some message lacks a counterpart. */
+    public static boolean isUnpaired(BasicProperties properties) {
+        return entries(properties).contains(UNPAIRED);
     }
 
     private static List<String> entries(BasicProperties properties) {

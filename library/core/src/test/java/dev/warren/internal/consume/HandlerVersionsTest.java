@@ -52,8 +52,13 @@ class HandlerVersionsTest {
     }
 
     @Test
-    void a_version_does_not_count_unless_the_publisher_has_paired_it() {
-        Map<String, Object> unpaired = Map.of(VersionsHeader.NAME, List.of(V1, V2));
+    void a_version_counts_if_the_publisher_is_too_old_to_pair_it() {
+        assertThat(getsAsWith(Map.of(VersionsHeader.NAME, List.of(V1, V2)), V1, 4, consumed(V1, 0, 9))).isTrue();
+    }
+
+    @Test
+    void a_version_does_not_count_if_the_publisher_has_sent_another_more_often() {
+        Map<String, Object> unpaired = Map.of(VersionsHeader.NAME, VersionsHeader.of(List.of(V1, V2, V2)));
 
         assertThat(getsAsWith(unpaired, V1, 4, consumed(V1, 0, 9))).isFalse();
         assertThat(getsAsWith(unpaired, V2, 4, consumed(V2, 0, 9))).isFalse();
