@@ -12,6 +12,7 @@ import dev.warren.local.Await;
 import dev.warren.messaging.NonRetryableException;
 import dev.warren.saga.SagaDefinition;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,27 @@ class ErasedIdTypesIT {
             assertThat(workshop.awaitDeadLetters(1).getFirst().body())
                     .asString()
                     .contains("43");
+        }
+    }
+
+    @Test
+    void a_waiting_event_with_the_erased_number_is_delivered_if_it_may_be_of_another_tenant() throws Exception {
+        try (var workshop = new Workshop()) {
+            Warren warren = workshop.start(workshop.service()
+                    .publishes(Opened.class, Closed.class)
+                    .erasesSubjectOn(Closed.class, Opened.class)
+                    .handler("log", Opened.class, it -> it.transactional((opened, transaction) -> Workshop.store(
+                            transaction, transaction.message().headers().getOrDefault("tenant", "none")))));
+            warren.pause("log");
+            warren.transact(it -> warren.publish(it, new Opened(42)));
+            warren.transact(it -> warren.publish(it, new Opened(42), Map.of("tenant", "south")));
+            await().until(() -> workshop.texts("select id from outbox").isEmpty());
+
+            warren.transact(it -> warren.publish(it, new Closed(42), Map.of("tenant", "north")));
+            warren.resume("log");
+
+            await().until(() -> workshop.done().contains("south"));
+            assertThat(workshop.done()).containsExactly("south");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.warren.messaging.PublishInterceptor;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,19 @@ public final class ApplicationHeaders {
     /** AMQP's limit for a short string. */
     private static final int LONGEST_NAME_BYTES = 255;
 
+    private static final Pattern REQUEST_OR_TRACE = Pattern.compile(
+            ".*(request|req|trace|span|correlation|causation)(id)?|.*trace(parent|state|context)|x?b3.*");
+
+    private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]");
+
     private ApplicationHeaders() {}
+
+    /** Returns whether a header could say whose data an event has, as any can that does not identify a request. */
+    public static boolean mayBeTenant(String name) {
+        return !REQUEST_OR_TRACE
+                .matcher(SEPARATOR.matcher(name.toLowerCase(Locale.ROOT)).replaceAll(""))
+                .matches();
+    }
 
     public static Map<String, String> of(BasicProperties properties) {
         var headers = new HashMap<String, String>();

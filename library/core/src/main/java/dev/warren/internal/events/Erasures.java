@@ -123,10 +123,15 @@ public record Erasures(Privacy privacy) {
     public boolean hasOvertaken(
             Connection transaction, Instant publishedAt, String type, byte[] properties, byte[] body)
             throws SQLException {
-        if (isForSaga(type, StoredMessage.of(properties, body))) {
+        var message = StoredMessage.of(properties, body);
+        if (isForSaga(type, message)) {
             return false;
         }
         Set<UUID> persons = persons(type, properties, body);
+        if (ApplicationHeaders.of(message.properties()).keySet().stream().anyMatch(ApplicationHeaders::mayBeTenant)) {
+            // Member 42 of one tenant is not member 42 of another.
+            persons.removeIf(Subjects::isDerived);
+        }
         if (persons.isEmpty()) {
             return false;
         }

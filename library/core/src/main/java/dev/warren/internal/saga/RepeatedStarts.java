@@ -1,24 +1,17 @@
 package dev.warren.internal.saga;
 
+import dev.warren.internal.events.ApplicationHeaders;
 import dev.warren.saga.SagaInput;
 import dev.warren.saga.SagaState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes a repeated start of an instance from another process that has the same key. */
 public final class RepeatedStarts {
-
-    /** The headers that differ between two attempts at the same start. Any other header could be a tenant. */
-    private static final Pattern REQUEST_OR_TRACE = Pattern.compile(
-            ".*(request|req|trace|span|correlation|causation)(id)?|.*trace(parent|state|context)|x?b3.*");
-
-    private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]");
 
     private RepeatedStarts() {}
 
@@ -59,7 +52,7 @@ public final class RepeatedStarts {
             String saga, boolean hasSameData, Map<String, String> firstHeaders, Map<String, String> headers) {
         List<String> differing = Stream.concat(firstHeaders.keySet().stream(), headers.keySet().stream())
                 .distinct()
-                .filter(it -> !Objects.equals(firstHeaders.get(it), headers.get(it)) && !isOfRequest(it))
+                .filter(it -> !Objects.equals(firstHeaders.get(it), headers.get(it)) && ApplicationHeaders.mayBeTenant(it))
                 .sorted()
                 .toList();
         if (hasSameData && differing.isEmpty()) {
@@ -75,11 +68,5 @@ public final class RepeatedStarts {
                         hasSameData
                                 ? ". If the header may differ, let the publish interceptor omit it for the saga's data"
                                 : ""));
-    }
-
-    private static boolean isOfRequest(String header) {
-        return REQUEST_OR_TRACE
-                .matcher(SEPARATOR.matcher(header.toLowerCase(Locale.ROOT)).replaceAll(""))
-                .matches();
     }
 }
