@@ -130,9 +130,8 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
 
     /** A text may hold one too. */
     private static boolean mayHaveUuid(EventDefinition event) {
-        Class<?> type = event.subjectProperty()
-                .<Class<?>>map(Subjects.Property::type)
-                .orElse(Object.class);
+        Class<?> type =
+                event.subjectProperty().<Class<?>>map(Subjects.Property::type).orElse(Object.class);
         Class<?> value = Subjects.wrapped(type).orElse(type);
         return !value.isPrimitive() && !Number.class.isAssignableFrom(value);
     }
@@ -143,7 +142,8 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         var classes = new TreeSet<String>();
         for (EventDefinition event : events().filter(it -> !erases(it)).toList()) {
             Class<?> type = event.type();
-            String subject = isUnique(event) ? event.subjectProperty().orElseThrow().name() : "";
+            String subject =
+                    isUnique(event) ? event.subjectProperty().orElseThrow().name() : "";
             UuidFields.of(type, service.genericTypes.getOrDefault(type, type)).stream()
                     .filter(it -> !it.equals(subject))
                     .forEach(it -> fields.add(type.getSimpleName() + "." + it));

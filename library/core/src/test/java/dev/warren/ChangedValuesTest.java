@@ -218,7 +218,8 @@ class ChangedValuesTest {
         var exact = new BigDecimal("12345678901234567.89");
         String fields = "'number':%1$s,'tree':[%1$s],'object':{'b':%1$s},'extras':{'a':[%1$s],'b':19.90,'c':19.9}";
 
-        var read = (Many) read(Many.class, published(), bytes("{'order':'A','rate':0," + fields.formatted(exact) + "}"));
+        var read =
+                (Many) read(Many.class, published(), bytes("{'order':'A','rate':0," + fields.formatted(exact) + "}"));
 
         assertThat(read.number()).isEqualTo(exact);
         assertThat(read.tree().get(0).decimalValue()).isEqualTo(exact);
@@ -251,7 +252,10 @@ class ChangedValuesTest {
             @JsonFormat(shape = Shape.NUMBER) Parcel position,
             @JsonFormat(shape = Shape.NUMBER) boolean gift,
             @JsonFormat(shape = Shape.NUMBER) Instant seconds,
-            @JsonFormat(without = Feature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS) Instant millis,
+
+            @JsonFormat(without = Feature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS)
+            Instant millis,
+
             @JsonFormat(pattern = "MINUTES") Duration pause,
             @JsonFormat(lenient = OptBoolean.TRUE) Integer count) {}
 
@@ -338,7 +342,8 @@ class ChangedValuesTest {
         assertThat(read(Noted.class, writeAndConsume(fitting))).isEqualTo(fitting);
         assertThatThrownBy(() -> writeAndConsume(new Noted("A", Map.of("a", List.of(new UUID(1, 2))), null)))
                 .hasMessageContainingAll("field details", "java.util.UUID", "Declare the type");
-        assertThatThrownBy(() -> writeAndConsume(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
+        assertThatThrownBy(() ->
+                        writeAndConsume(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
                 .hasMessageContaining("cut to milliseconds");
         assertThatThrownBy(() -> writeAndConsume(new Booked())).hasMessageContaining("would lose its zone");
     }

@@ -114,7 +114,10 @@ class DelayedErasureIT {
                         "log",
                         BenchUsed.class,
                         it -> it.transactional((used, transaction) -> Workshop.store(transaction, "" + used.number())))
-                .handler("mail", BenchUsed.class, it -> it.nonTransactional((used, message) -> mailed.add(used.number()))));
+                .handler(
+                        "mail",
+                        BenchUsed.class,
+                        it -> it.nonTransactional((used, message) -> mailed.add(used.number()))));
         warren.pause("log");
         warren.pause("mail");
         workshop.publish(new BenchUsed("oak", ANN, 1), new BenchUsed("oak", BOB, 2));

@@ -142,14 +142,20 @@ class ErasedIdTypesIT {
             Warren warren = workshop.start(workshop.service()
                     .publishes(Opened.class, Closed.class)
                     .erasesSubjectOn(Closed.class, Opened.class)
-                    .handler("log", Opened.class, it -> it.transactional((opened, transaction) -> Workshop.store(
-                            transaction, transaction.message().headers().getOrDefault("tenant", "none")))));
+                    .handler(
+                            "log",
+                            Opened.class,
+                            it -> it.transactional((opened, transaction) -> Workshop.store(
+                                    transaction, transaction.message().headers().getOrDefault("tenant", "none")))));
             warren.pause("log");
-            warren.transact(it -> warren.publish(it, new Opened(42)));
-            warren.transact(it -> warren.publish(it, new Opened(42), Map.of("tenant", "south")));
+            workshop.publish(new Opened(42));
+            warren.transact(it -> {
+                warren.publish(it, new Opened(42), Map.of("tenant", "south"));
+                return null;
+            });
             await().until(() -> workshop.texts("select id from outbox").isEmpty());
 
-            warren.transact(it -> warren.publish(it, new Closed(42), Map.of("tenant", "north")));
+            workshop.publish(new Closed(42));
             warren.resume("log");
 
             await().until(() -> workshop.done().contains("south"));

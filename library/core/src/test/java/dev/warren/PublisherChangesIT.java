@@ -142,7 +142,8 @@ class PublisherChangesIT {
     void a_message_whose_routing_key_only_resembles_a_version_is_skipped() throws Exception {
         workshop.start(oldConsumer());
 
-        var broker = workshop.vhost.admin().connections(workshop.vhost.host(), workshop.vhost.port(), workshop.vhost.name());
+        var broker =
+                workshop.vhost.admin().connections(workshop.vhost.host(), workshop.vhost.port(), workshop.vhost.name());
         try (var connection = broker.newConnection()) {
             connection.createChannel().basicPublish("sales.events", "sales.ordered.eu", null, new byte[] {'{', '}'});
             await().until(() -> skipped() == 1);

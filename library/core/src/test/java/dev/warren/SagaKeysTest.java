@@ -101,7 +101,8 @@ class SagaKeysTest {
                 .hasMessageContaining("correlate(Closed.class");
         assertThatStart(sleeping(Account.class, it -> it.id().value()).cancelsOn(Frozen.class))
                 .hasMessageContaining("correlate(Frozen.class");
-        assertThatStart(sleeping(Account.class, it -> it.tenant() + "/" + it.id().value())
+        assertThatStart(sleeping(
+                                Account.class, it -> it.tenant() + "/" + it.id().value())
                         .cancelsOn(Closed.class))
                 .hasMessageContaining("correlate(Closed.class");
     }

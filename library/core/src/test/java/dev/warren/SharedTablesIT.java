@@ -133,7 +133,8 @@ class SharedTablesIT {
 
     private void stop(Warren billing) throws InterruptedException {
         billing.close();
-        await().until(() -> workshop.texts("select 1 from warren_instances where service = 'billing' and not is_stopped")
+        await().until(() -> workshop.texts(
+                        "select 1 from warren_instances where service = 'billing' and not is_stopped")
                 .isEmpty());
     }
 

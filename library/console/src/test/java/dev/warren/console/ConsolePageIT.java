@@ -348,7 +348,8 @@ class ConsolePageIT {
 
         click("main button:text('Recover after a restore')");
         // The bakery has published the lost event itself, so it must be from before the backup.
-        page.fill("dialog input[name=snapshot]", gap.noticedAt().minusNanos(1000).toString());
+        page.fill(
+                "dialog input[name=snapshot]", gap.noticedAt().minusNanos(1000).toString());
         click("dialog button:text('Show the plan')");
         see("dialog li:has-text('Deliver the missing events to bakery/oven')");
         check();

@@ -65,7 +65,10 @@ final class Jackson3Values extends ValueDeserializerModifier {
 
     @Override
     public ValueDeserializer<?> modifyEnumDeserializer(
-            DeserializationConfig config, JavaType constants, BeanDescription.Supplier type, ValueDeserializer<?> standard) {
+            DeserializationConfig config,
+            JavaType constants,
+            BeanDescription.Supplier type,
+            ValueDeserializer<?> standard) {
         return ValueCheck.covers(constants.getRawClass(), standard) ? new Values(standard) : standard;
     }
 

@@ -154,7 +154,8 @@ public final class ValueCheck {
     public static Object result(JsonScalar value, Object read) {
         if (read instanceof Enum<?> constant && !constant.name().equals(value.text())) {
             for (Enum<?> other : constant.getDeclaringClass().getEnumConstants()) {
-                boolean isNamed = other.name().equals(value.text()) || value.text().equals(other.toString());
+                boolean isNamed =
+                        other.name().equals(value.text()) || value.text().equals(other.toString());
                 if (isNamed && other != constant && isDefault(constant)) {
                     return other;
                 }
@@ -165,7 +166,8 @@ public final class ValueCheck {
 
     private static boolean isDefault(Enum<?> constant) {
         return Stream.of(constant.getDeclaringClass().getFields())
-                .anyMatch(it -> it.getName().equals(constant.name()) && it.isAnnotationPresent(JsonEnumDefaultValue.class));
+                .anyMatch(it ->
+                        it.getName().equals(constant.name()) && it.isAnnotationPresent(JsonEnumDefaultValue.class));
     }
 
     /** Reports a parameter of a constructor for which the message has no field. */

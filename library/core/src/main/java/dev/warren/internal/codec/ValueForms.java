@@ -124,7 +124,8 @@ record ValueForms(JsonMapping mapper, boolean isSerde, boolean isProtobuf) {
     }
 
     private boolean isNumber(JsonScalar value) {
-        return value.isNumeric() && (!isSerde || value.text().equals(value.text().strip()));
+        return value.isNumeric()
+                && (!isSerde || value.text().equals(value.text().strip()));
     }
 
     private static boolean hasOffset(String time) {
@@ -186,8 +187,7 @@ record ValueForms(JsonMapping mapper, boolean isSerde, boolean isProtobuf) {
         }
         // Jackson reads a decimal as seconds, whatever unit is declared.
         return value.isDecimal()
-                ? isWrittenAsSeconds(value)
-                        || "SECONDS".equals(target.format().getPattern())
+                ? isWrittenAsSeconds(value) || "SECONDS".equals(target.format().getPattern())
                 : target.format().hasPattern() || declaresSeconds(target) != null || readsMilliseconds(Duration.class);
     }
 

@@ -95,10 +95,11 @@ record Dispatcher(
         if (postponement.isPresent()) {
             return new Action.Postpone(delivery, postponement.get(), returning);
         }
-        String reason = "%s does not consume %s: it consumes %s. %s"
-                .formatted(recipient.label(), type, consumed, ADD_VERSION);
+        String reason =
+                "%s does not consume %s: it consumes %s. %s".formatted(recipient.label(), type, consumed, ADD_VERSION);
         if (VersionsHeader.read(delivery.properties()).stream().anyMatch(consumed::contains)) {
-            reason += ". It may also have been sent in a consumed version, so discard this copy if that one was handled";
+            reason +=
+                    ". It may also have been sent in a consumed version, so discard this copy if that one was handled";
         }
         return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }

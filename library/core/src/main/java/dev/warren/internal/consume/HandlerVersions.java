@@ -116,10 +116,11 @@ final class HandlerVersions {
     /** Returns whether a handler gets the event through the upcast of an older version too. */
     boolean isSecondCopy(Recipient handler, Delivery delivery) {
         var properties = delivery.properties();
-        return VersionsHeader.isPaired(properties) && VersionsHeader.older(properties).stream()
-                .anyMatch(older -> consumes(handler, older)
-                        && table.afterUpcasts(older).equals(table.afterUpcasts(properties.getType()))
-                        && getsAs(handler, older, properties));
+        return VersionsHeader.isPaired(properties)
+                && VersionsHeader.older(properties).stream()
+                        .anyMatch(older -> consumes(handler, older)
+                                && table.afterUpcasts(older).equals(table.afterUpcasts(properties.getType()))
+                                && getsAs(handler, older, properties));
     }
 
     /**
@@ -161,7 +162,8 @@ final class HandlerVersions {
     }
 
     /** Returns whether the handler may have had only the other version, before the kept one was added or came back. */
-    private static boolean mayHaveRunWithout(Subscription other, Subscription kept, Instant at, boolean wasDeliveredBefore) {
+    private static boolean mayHaveRunWithout(
+            Subscription other, Subscription kept, Instant at, boolean wasDeliveredBefore) {
         boolean wasAddedLater =
                 other.since().isBefore(kept.since()) && at.isBefore(kept.since().plus(START));
         // Versions that return together overwrite the record of a rollback, which a retry or a dead letter can outlast.

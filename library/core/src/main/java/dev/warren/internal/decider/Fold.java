@@ -135,7 +135,9 @@ final class Fold<K extends Comparable<K>, S, I, F> {
             settle(item, Outcome.Done.SECOND_COPY);
             return;
         }
-        if (!overtaken.isEmpty() && item instanceof BatchInput.Event<I, S> start && overtaken.contains(start.inboxId())) {
+        if (!overtaken.isEmpty()
+                && item instanceof BatchInput.Event<I, S> start
+                && overtaken.contains(start.inboxId())) {
             settle(item, Outcome.Done.ERASED);
             return;
         }

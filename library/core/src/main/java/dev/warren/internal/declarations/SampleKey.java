@@ -26,15 +26,24 @@ record SampleKey(Object key, Map<String, String> ids) {
             Set.of(UUID.class, long.class, Long.class, int.class, Integer.class);
 
     private static final Map<Class<?>, Object> FILLERS = Map.of(
-            boolean.class, false,
-            short.class, (short) 1,
-            double.class, 1.0,
-            float.class, 1.0f,
-            BigDecimal.class, BigDecimal.ONE,
-            Instant.class, Instant.EPOCH,
-            List.class, List.of(),
-            Set.class, Set.of(),
-            Map.class, Map.of());
+            boolean.class,
+            false,
+            short.class,
+            (short) 1,
+            double.class,
+            1.0,
+            float.class,
+            1.0f,
+            BigDecimal.class,
+            BigDecimal.ONE,
+            Instant.class,
+            Instant.EPOCH,
+            List.class,
+            List.of(),
+            Set.class,
+            Set.of(),
+            Map.class,
+            Map.of());
 
     /** Returns empty if the data is no record, refuses the made-up values, or has its key in a nested object. */
     static <T> Optional<SampleKey> of(SagaModel<T> saga) {

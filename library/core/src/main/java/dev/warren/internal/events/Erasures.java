@@ -150,7 +150,8 @@ public record Erasures(Privacy privacy) {
      * owed after its saga has ended, so the state of the instance cannot decide that.
      */
     public boolean isForSaga(String handler, @Nullable String type, StoredMessage message) {
-        return message.isCommandOrReply(type) || (type != null && privacy.scope().continuesSaga(handler, type));
+        return message.isCommandOrReply(type)
+                || (type != null && privacy.scope().continuesSaga(handler, type));
     }
 
     boolean isForSaga(@Nullable String type, StoredMessage message) {

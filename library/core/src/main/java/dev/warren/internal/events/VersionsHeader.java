@@ -28,14 +28,17 @@ public final class VersionsHeader {
     public static List<String> of(List<String> sent) {
         var value = new ArrayList<String>(new TreeSet<>(sent));
         if (value.size() > 1) {
-            boolean isEven = value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size());
+            boolean isEven =
+                    value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size());
             value.add(isEven ? PAIRED : UNPAIRED);
         }
         return List.copyOf(value);
     }
 
     public static List<String> read(BasicProperties properties) {
-        return entries(properties).stream().filter(it -> !it.equals(PAIRED) && !it.equals(UNPAIRED)).toList();
+        return entries(properties).stream()
+                .filter(it -> !it.equals(PAIRED) && !it.equals(UNPAIRED))
+                .toList();
     }
 
     /** Returns whether this message has a counterpart in each listed version. */

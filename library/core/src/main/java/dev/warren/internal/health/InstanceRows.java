@@ -119,7 +119,8 @@ record InstanceRows(Participant service, UUID instance) {
                     .filter(it -> ROUTING.contains(it.kind()) && it.name().equals(name))
                     .toList();
             // A handler that has moved to its own existing queues may have left this one behind.
-            if (queues.contains(queue) && routing.stream().anyMatch(it -> it.queue().equals(queue))) {
+            if (queues.contains(queue)
+                    && routing.stream().anyMatch(it -> it.queue().equals(queue))) {
                 queued.addAll(routing);
             }
         });

@@ -35,8 +35,7 @@ record DelayedStarts(Map<UUID, List<Candidate>> events) {
     /** An event can be due shortly before the snapshot, and be sent after it. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
-    private static final String DUE =
-            "select id from /*warren.*/outbox where claimed_at <= ? and claimed_at < said_at";
+    private static final String DUE = "select id from /*warren.*/outbox where claimed_at <= ? and claimed_at < said_at";
 
     private static final String REASON = "This delayed event started a saga before the database was restored. A redrive"
             + " starts it again and repeats its commands. Otherwise finish its work by hand, and discard it";
@@ -63,7 +62,8 @@ record DelayedStarts(Map<UUID, List<Candidate>> events) {
         var found = new LinkedHashMap<UUID, List<Candidate>>();
         journal.read(broker, entry -> {
             UUID id = Candidate.uuid(entry.properties().getMessageId()).orElse(null);
-            if (id == null || !context.service().name().equals(entry.properties().getAppId())) {
+            if (id == null
+                    || !context.service().name().equals(entry.properties().getAppId())) {
                 return;
             }
             List<Candidate> origin = due.contains(id)

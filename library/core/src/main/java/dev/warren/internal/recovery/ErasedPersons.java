@@ -50,7 +50,8 @@ final class ErasedPersons {
 
     private boolean isForSaga(Candidate event) {
         Subscriber subscriber = event.subscriber();
-        var message = new StoredMessage(event.entry().properties(), event.entry().body());
+        var message =
+                new StoredMessage(event.entry().properties(), event.entry().body());
         return new Erasures(privacy).isForSaga(subscriber.handler(), subscriber.type(), message);
     }
 

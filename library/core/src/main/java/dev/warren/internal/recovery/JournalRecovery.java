@@ -86,7 +86,8 @@ public final class JournalRecovery implements Recovery {
         if (row != null && row.gap() != null) {
             return new RestorePlan(context, watch, Objects.requireNonNull(sagas), row, snapshot);
         }
-        // A dismissal ends the hold only at the next check, so the hold alone does not show a gap that is still to come.
+        // A dismissal ends the hold only at the next check, so the hold alone does not show a gap that is still to
+        // come.
         if (watch.marker() == null && watch.holdsQueues()) {
             throw new IOException("the service has not compared its database with the broker yet");
         }

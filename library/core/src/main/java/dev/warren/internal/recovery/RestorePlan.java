@@ -200,8 +200,8 @@ final class RestorePlan {
                 .deliveredByHandler()
                 .forEach((handler, count) ->
                         lines.add("Deliver the missing events to %s: %s".formatted(handler, count)));
-        waiting.forEach((queue, count) -> lines.add(
-                "Move the waiting messages of %s behind them, except duplicates and undone events: %s"
+        waiting.forEach((queue, count) ->
+                lines.add("Move the waiting messages of %s behind them, except duplicates and undone events: %s"
                         .formatted(queue, count)));
         if (gap.awaitsOperator()) {
             lines.add("Release the queues");

@@ -124,8 +124,8 @@ final class RestoredQueues {
     private Optional<BasicProperties> keep(String queue, Delivery waiting) {
         Delivery message = messages.identified(waiting);
         List<Candidate> events = events(queue, message);
-        boolean isReplaced = mayReplace(message.properties())
-                && events.stream().allMatch(it -> delivered.contains(it.inboxId()));
+        boolean isReplaced =
+                mayReplace(message.properties()) && events.stream().allMatch(it -> delivered.contains(it.inboxId()));
         if (!events.isEmpty() && (isReplaced || plan.selection.isOfLostPeriod(events.getFirst()))) {
             return Optional.empty();
         }

@@ -67,7 +67,8 @@ public record RestoredSagas(SagaTransactions transactions, Publisher publisher, 
 
     /** The service accepts requests while it holds its work, so the key may belong to a new instance by now. */
     private boolean hasStartedAfter(SagaReport saga, Instant time) throws SQLException {
-        var queries = new SagaQueries(programs(), database, transactions.engine().clock());
+        var queries =
+                new SagaQueries(programs(), database, transactions.engine().clock());
         return queries.find(new SagaKey(saga.saga(), saga.key())).stream()
                 .flatMap(it -> it.history().stream())
                 .filter(it -> it.status() != SagaStatus.NOT_STARTED)

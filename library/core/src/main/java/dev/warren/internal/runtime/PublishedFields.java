@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * with the newest one, which has every earlier field whose removal was not confirmed.
  */
 public final class PublishedFields {
-    private static final String EXISTS =
-            "select where to_regclass(/*warren.*/'warren_published_fields') is not null";
+    private static final String EXISTS = "select where to_regclass(/*warren.*/'warren_published_fields') is not null";
 
     private static final String OF_SERVICE = "service_id in (select id from /*warren.*/warren_services where name = ?)";
 
@@ -100,7 +99,13 @@ public final class PublishedFields {
         for (PublishedType type : types) {
             List<Recorded> earlier = ofType(type, all);
             if (isNew(type, earlier)) {
-                Sql.update(transaction, INSERT, type.name(), earlier.size(), type.text().getBytes(UTF_8), service);
+                Sql.update(
+                        transaction,
+                        INSERT,
+                        type.name(),
+                        earlier.size(),
+                        type.text().getBytes(UTF_8),
+                        service);
             }
             if (type.isCertain() && earlier.stream().noneMatch(Recorded::isPublished)) {
                 Sql.update(transaction, MARK_PUBLISHED, type.name(), service);

@@ -32,17 +32,18 @@ public record PublishedType(String name, Class<?> event, List<String> fields, Se
             return Optional.empty();
         }
         String first = missing.getFirst();
-        return Optional.of(("An earlier release published %s with the fields %s, which %s no longer has. Consumers would"
-                        + " read them as null or false. Keep each JSON name, as with @JsonProperty(\"%s\"), or publish"
-                        + " the class as a new version. If no consumer reads them, confirm that with the builder's"
-                        + " removedFields(%s.class, %s)")
-                .formatted(
-                        name,
-                        missing,
-                        event.getName(),
-                        first.substring(first.lastIndexOf('.') + 1),
-                        event.getSimpleName(),
-                        missing.stream().collect(Collectors.joining("\", \"", "\"", "\""))));
+        return Optional.of(
+                ("An earlier release published %s with the fields %s, which %s no longer has. Consumers would"
+                                + " read them as null or false. Keep each JSON name, as with @JsonProperty(\"%s\"), or publish"
+                                + " the class as a new version. If no consumer reads them, confirm that with the builder's"
+                                + " removedFields(%s.class, %s)")
+                        .formatted(
+                                name,
+                                missing,
+                                event.getName(),
+                                first.substring(first.lastIndexOf('.') + 1),
+                                event.getSimpleName(),
+                                missing.stream().collect(Collectors.joining("\", \"", "\"", "\""))));
     }
 
     /** The class of a subtype may have been renamed, so any subtype can stand in for one that no longer exists. */

@@ -52,7 +52,8 @@ public final class RepeatedStarts {
             String saga, boolean hasSameData, Map<String, String> firstHeaders, Map<String, String> headers) {
         List<String> differing = Stream.concat(firstHeaders.keySet().stream(), headers.keySet().stream())
                 .distinct()
-                .filter(it -> !Objects.equals(firstHeaders.get(it), headers.get(it)) && ApplicationHeaders.mayBeTenant(it))
+                .filter(it ->
+                        !Objects.equals(firstHeaders.get(it), headers.get(it)) && ApplicationHeaders.mayBeTenant(it))
                 .sorted()
                 .toList();
         if (hasSameData && differing.isEmpty()) {

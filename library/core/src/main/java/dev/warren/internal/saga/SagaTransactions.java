@@ -43,7 +43,8 @@ public record SagaTransactions(SagaEngine engine, SagaTable table, Outgoing outg
         if (store(transaction, null, start).orElse(false)) {
             return true;
         }
-        StoredSaga stored = SagaRows.fetch(transaction, SagaRows.PLAIN, key, row -> SagaRows.read(engine.programs(), row))
+        StoredSaga stored = SagaRows.fetch(
+                        transaction, SagaRows.PLAIN, key, row -> SagaRows.read(engine.programs(), row))
                 .orElse(null);
         if (stored == null || stored.status() == SagaStatus.NOT_STARTED) {
             return apply(transaction, start);

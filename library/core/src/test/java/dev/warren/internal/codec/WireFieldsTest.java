@@ -23,7 +23,8 @@ class WireFieldsTest {
 
     record Box<T>(T content) {}
 
-    record Nested(Line one, List<Line> list, Line[] array, Optional<Line> maybe, Map<String, Line> map, Box<Line> box) {}
+    record Nested(
+            Line one, List<Line> list, Line[] array, Optional<Line> maybe, Map<String, Line> map, Box<Line> box) {}
 
     @JsonIgnoreProperties("listed")
     record Annotated(
@@ -57,7 +58,8 @@ class WireFieldsTest {
 
     record Card(String number) implements Payment {}
 
-    record Paid(@JsonSubTypes(@JsonSubTypes.Type(Card.class)) List<Payment> by) {}
+    record Paid(
+            @JsonSubTypes(@JsonSubTypes.Type(Card.class)) List<Payment> by) {}
 
     record Empty() {}
 

@@ -53,7 +53,8 @@ class HandlerVersionsTest {
 
     @Test
     void a_version_counts_if_the_publisher_is_too_old_to_pair_it() {
-        assertThat(getsAsWith(Map.of(VersionsHeader.NAME, List.of(V1, V2)), V1, 4, consumed(V1, 0, 9))).isTrue();
+        assertThat(getsAsWith(Map.of(VersionsHeader.NAME, List.of(V1, V2)), V1, 4, consumed(V1, 0, 9)))
+                .isTrue();
     }
 
     @Test
