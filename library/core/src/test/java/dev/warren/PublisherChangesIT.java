@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,14 +189,17 @@ class PublisherChangesIT {
 
     @Test
     void an_upcast_parks_the_newer_versions_of_a_subject_if_one_has_no_counterpart() throws Exception {
-        workshop.start(billsNewVersion().upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
+        var billed = new CopyOnWriteArrayList<String>();
+        workshop.start(workshop.service()
+                .on(Ordered.class, (event, t) -> billed.add(event.order()))
+                .upcast(OrderedV1.class, Ordered.class, old -> new Ordered(old.order(), "")));
 
         send(new OrderedV1("even"), new Ordered("even", "web"), new OrderedV1("even"), new Ordered("even", "phone"));
         send(new Ordered("uneven", "web"), new OrderedV1("uneven"), new Ordered("uneven", "phone"));
 
         assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("has not paired"));
-        await().until(() -> skipped() == 2 && workshop.done().size() == 3);
-        assertThat(workshop.done()).containsExactlyInAnyOrder("even", "even", "uneven");
+        await().until(() -> skipped() == 2 && billed.size() == 3);
+        assertThat(billed).containsExactlyInAnyOrder("even", "even", "uneven");
     }
 
     @Test
