@@ -10,6 +10,7 @@ import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.events.Replays;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.events.VersionsHeader;
+import dev.warren.internal.jdbc.Schema;
 import dev.warren.internal.support.Participant;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.Retries;
@@ -251,9 +252,9 @@ record Dispatcher(
         return """
                 Start an instance that has this handler and redrive the event, or discard it if the handler was \
                 removed. If it was renamed to NEW, run this in Warren's schema, and then redrive: \
-                update dead_letters set handler = '%1$sNEW', \
+                update /*warren.*/dead_letters set handler = '%1$sNEW', \
                 body_hash = sha256(convert_to('%1$sNEW ', 'UTF8') || body) \
-                where handler = '%2$s' and status = 'PARKED'""".formatted(Recipient.labelPrefix(service), recipient.label());
+                where handler = '%2$s' and status = 'PARKED'""".replace(Schema.MARKER, "").formatted(Recipient.labelPrefix(service), recipient.label());
     }
 
     private Target target(String queue, Delivery delivery) {
