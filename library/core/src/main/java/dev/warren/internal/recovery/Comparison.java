@@ -254,8 +254,8 @@ final class Comparison {
             tally.warnings()
                     .add(warning.formatted(event.subscriber().recipient().label(), since.get(event.subscriber())));
         }
-        if (selection instanceof RestoreSelection) {
-            // No service can read another's marker, so Warren cannot tell whether the publisher was restored too.
+        if (selection instanceof GapSelection gap && gap.lost() != null) {
+            // No service can read another's marker, so Warren does not know whether the publisher was restored too.
             if (!event.isPublishedBy(context.service())) {
                 String warning = "The events from %s count as valid. If that service was restored too, those from after"
                         + " its backup describe lost work, so recover periods instead";

@@ -42,7 +42,7 @@ record DelayedStarts(Map<UUID, List<Candidate>> events) {
 
     /** Follows the causes from each due event to the commands of the instances that the database lacks. */
     static DelayedStarts find(
-            RecoveryContext context, Connection broker, RestoreSelection restore, long end, List<SagaReport> sagas)
+            RecoveryContext context, Connection broker, LostPeriod lost, long end, List<SagaReport> sagas)
             throws IOException, SQLException, InterruptedException {
         Set<String> commands = sagas.stream()
                 .filter(it -> it.status() == SagaStatus.NOT_STARTED)
@@ -52,11 +52,11 @@ record DelayedStarts(Map<UUID, List<Candidate>> events) {
         if (commands.isEmpty()) {
             return NONE;
         }
-        Set<UUID> due = Set.copyOf(Sql.select(context.database(), DUE, row -> row.id("id"), restore.lostUntil()));
+        Set<UUID> due = Set.copyOf(Sql.select(context.database(), DUE, row -> row.id("id"), lost.until()));
         var journal = new JournalScanner(
                 context,
                 context.running(context.instances().peers()),
-                restore.snapshot().minus(MARGIN),
+                lost.snapshot().minus(MARGIN),
                 end);
         var origins = new HashMap<UUID, List<Candidate>>();
         var found = new LinkedHashMap<UUID, List<Candidate>>();

@@ -5,9 +5,14 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Selects the events of an open gap, whose period Warren has derived from the markers. */
-record GapSelection(OpenGap gap, Scope scope) implements Selection {
+/**
+ * Selects the events of an open gap, whose period Warren has derived from the markers.
+ *
+ * @param lost null unless an operator has stated the time of a restored snapshot
+ */
+record GapSelection(OpenGap gap, Scope scope, @Nullable LostPeriod lost) implements Selection {
 
     /** The UUID version of the ids of sagas' commands. */
     private static final int SAGA_COMMAND = 8;
@@ -27,7 +32,13 @@ record GapSelection(OpenGap gap, Scope scope) implements Selection {
                         gap.noticedAt(),
                         row.dismissedUntil(),
                         isOtherBroker,
-                        gap.isUndone()));
+                        gap.isUndone()),
+                /* lost= */ null);
+    }
+
+    /** Returns a selection that leaves out the service's own events of that period. */
+    GapSelection without(LostPeriod period) {
+        return new GapSelection(gap, scope, period);
     }
 
     /** The markers are equal then, so the database knows when each handler was added or removed. */
@@ -67,17 +78,21 @@ record GapSelection(OpenGap gap, Scope scope) implements Selection {
 
     @Override
     public boolean keepsOrder() {
-        return false;
+        return lost != null;
     }
 
     @Override
     public boolean isUndone(UndoneWork work, Candidate event, Instant time) {
-        return work.isUndone(event, time, gap.noticedAt());
+        if (lost == null) {
+            return work.isUndone(event, time, gap.noticedAt());
+        }
+        // An event's time precedes its commit, so the snapshot can also lack the work of a slightly earlier one.
+        return time.isAfter(lost.snapshot()) ? lost.includes(event) : work.seemsUndone(event, time, lost.snapshot());
     }
 
-    /** A saga sends its command again with the same id, which must not look handled. */
+    /** A saga's command, or a delayed event of a lost period, is sent again with its id, and must not look handled. */
     @Override
     public boolean marksUndone(Candidate event) {
-        return event.id().version() != SAGA_COMMAND;
+        return lost == null && event.id().version() != SAGA_COMMAND;
     }
 }

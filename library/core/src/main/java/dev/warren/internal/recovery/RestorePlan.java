@@ -32,7 +32,7 @@ final class RestorePlan {
             where action = 'RECOVERY_COMPLETED' and starts_with(target, ?) limit 1""";
 
     final OpenGap gap;
-    final RestoreSelection selection;
+    final LostPeriod lost;
     final List<Subscriber> subscribers;
     final List<SagaReport> sagas;
     final DelayedStarts delayedStarts;
@@ -44,6 +44,7 @@ final class RestorePlan {
     final Map<String, Long> waiting;
 
     private final RecoveryContext context;
+    private final GapSelection selection;
     private final @Nullable Marker marker;
     private final JournalPart part;
     private final Instant lastUsed;
@@ -69,19 +70,19 @@ final class RestorePlan {
                     "snapshot must be the time of the backup, which is after %s and before %s, but was %s"
                             .formatted(lastUsed, gap.noticedAt(), snapshot));
         }
-        selection = new RestoreSelection(
-                events,
+        lost = new LostPeriod(
                 context.service(),
                 Collections.max(List.of(snapshot, lastUsed)),
                 lostUntil(row, gap, context.settings().interval()));
+        selection = events.without(lost);
         part = JournalPart.untilNow(context);
         if (restored.isEmpty() || part.end() < 0) {
             sagas = List.of();
             delayedStarts = DelayedStarts.NONE;
         } else {
             try (var broker = context.links().consuming().openForJournal()) {
-                sagas = restored.inspect(broker.connection(), selection, part.end());
-                delayedStarts = DelayedStarts.find(context, broker.connection(), selection, part.end(), sagas);
+                sagas = restored.inspect(broker.connection(), lost, part.end());
+                delayedStarts = DelayedStarts.find(context, broker.connection(), lost, part.end(), sagas);
             }
         }
         waiting = gap.awaitsOperator() ? waitingMessages(context, subscribers) : Map.of();
@@ -94,7 +95,7 @@ final class RestorePlan {
     }
 
     String auditTarget() {
-        return auditPrefix(gap) + selection.snapshot();
+        return auditPrefix(gap) + lost.snapshot();
     }
 
     private static void requireRestore(
@@ -215,7 +216,7 @@ final class RestorePlan {
             lines.add("The service has not held its queues, so check the effects of the messages that waited there");
         }
         Instant latest = lastUsed.plus(context.settings().interval()).plus(TOLERANCE);
-        if (lastUsed.isAfter(Instant.EPOCH) && selection.snapshot().isAfter(latest)) {
+        if (lastUsed.isAfter(Instant.EPOCH) && lost.snapshot().isAfter(latest)) {
             lines.add("Check the snapshot's time, because the service last used this data at about " + lastUsed);
         }
         sagas.forEach(it -> lines.add("Compare saga %s %s (%s) with its participants, who have received %s"

@@ -126,7 +126,7 @@ final class RestoredQueues {
         List<Candidate> events = events(queue, message);
         boolean isReplaced =
                 mayReplace(message.properties()) && events.stream().allMatch(it -> delivered.contains(it.inboxId()));
-        if (!events.isEmpty() && (isReplaced || plan.selection.isOfLostPeriod(events.getFirst()))) {
+        if (!events.isEmpty() && (isReplaced || plan.lost.includes(events.getFirst()))) {
             return Optional.empty();
         }
         return Optional.of(FailedMessages.passedOn(context.service(), message).properties());

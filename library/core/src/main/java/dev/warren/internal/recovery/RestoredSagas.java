@@ -37,16 +37,16 @@ public record RestoredSagas(SagaTransactions transactions, Publisher publisher, 
     }
 
     /** Reads as much of the lost period as the journal has. The comparison of the events reports the rest. */
-    List<SagaReport> inspect(Connection broker, RestoreSelection restore, long journalEnd)
+    List<SagaReport> inspect(Connection broker, LostPeriod lost, long journalEnd)
             throws IOException, SQLException, InterruptedException {
-        Instant from = coveredSince(broker, restore.snapshot(), journalEnd);
+        Instant from = coveredSince(broker, lost.snapshot(), journalEnd);
         var reports = new ArrayList<SagaReport>();
-        for (SagaReport found : new SagaInspection(restore.service().name(), programs(), from).run(broker, database)) {
+        for (SagaReport found : new SagaInspection(lost.service().name(), programs(), from).run(broker, database)) {
             List<SagaReport.Command> undone = found.commands().stream()
-                    .filter(it -> !it.time().isAfter(restore.lostUntil()))
+                    .filter(it -> !it.time().isAfter(lost.until()))
                     .toList();
             if (!undone.isEmpty()) {
-                boolean hadFailed = found.mustBeCancelled() && !hasStartedAfter(found, restore.lostUntil());
+                boolean hadFailed = found.mustBeCancelled() && !hasStartedAfter(found, lost.until());
                 reports.add(new SagaReport(found.saga(), found.key(), found.status(), undone, hadFailed));
             }
         }

@@ -3,7 +3,7 @@ package dev.warren.internal.recovery;
 import java.time.Instant;
 
 /** Chooses which of the events that the database lacks are delivered: those of a gap, or those of a stated period. */
-sealed interface Selection permits GapSelection, PeriodSelection, RestoreSelection {
+sealed interface Selection permits GapSelection, PeriodSelection {
 
     /**
      * The part of the history that a selection concerns.
