@@ -3,6 +3,7 @@ package dev.warren;
 import static dev.warren.Warehouse.awaitGap;
 import static dev.warren.Warehouse.pallets;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.Warehouse.Arrived;
@@ -15,6 +16,8 @@ import dev.warren.messaging.recovery.Gap.Cause;
 import dev.warren.messaging.recovery.RecoveryPeriod;
 import dev.warren.messaging.recovery.RestoreReport;
 import dev.warren.saga.SagaDefinition;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -142,6 +145,29 @@ class HeldWorkIT {
     }
 
     @Test
+    void a_repeated_recovery_of_a_restore_replaces_the_copies_of_an_interrupted_one() throws Exception {
+        Warren restored = restore();
+        payments.release(2);
+        var channel = warehouse.add(new BrokerSetup(warehouse.vhost)).channel();
+        // A call then fails after it has filled the queues, and before it releases them.
+        warehouse.execute("alter table warren_console_audit add constraint outage check (action <> 'RECOVERY_COMPLETED')");
+
+        // The inbox would hide a duplicate, so the copies are counted while the queue is held.
+        for (int call = 0; call < 2; call++) {
+            assertThatThrownBy(() -> restored.recovery().recoverRestore(began, "alice"))
+                    .isInstanceOf(SQLException.class)
+                    .hasMessageContaining("outage");
+            await().until(() -> channel.messageCount("stock.handler.payments.events"), it -> it == 2);
+        }
+        assertThat(warehouse.done()).isEmpty();
+
+        warehouse.execute("alter table warren_console_audit drop constraint outage");
+        restored.recovery().recoverRestore(began, "alice");
+
+        assertThat(warehouse.done()).containsExactly("paid", "queued");
+    }
+
+    @Test
     void the_recovery_of_a_period_releases_the_queues_and_the_dismissal_the_delayed_events() throws Exception {
         Warren restored = restore();
         payments.release(2);
@@ -263,8 +289,16 @@ class HeldWorkIT {
         warehouse.awaitExchanges(2);
         before.transact(it -> before.publishAt(began.plus(Duration.ofDays(1)), it, new Overdue("overdue")));
         before.close();
+        try (var closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            String lostBroker = "amqp://127.0.0.1:" + closed.getLocalPort();
+            try (Warren disconnected = stock().broker(lostBroker).start()) {
+                disconnected.recovery().reportLostBroker("alice");
+            }
+        }
+        assertThat(warehouse.texts("select actor from warren_console_audit where target = 'lost broker'"))
+                .containsExactly("alice");
         warehouse.execute("update outbox set said_at = now(), claimed_at = now() - interval '1 minute'");
-        new StoredGap(warehouse.database, "stock").holdForNewBroker("alice");
         warehouse.moveToNewBroker();
         warehouse.publish(new Arrived("missed"));
 
