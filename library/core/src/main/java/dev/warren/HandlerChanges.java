@@ -39,6 +39,7 @@ record HandlerChanges(Description service, Participant participant) {
                 for (String type : participant.consumes()) {
                     rename(type, own, other)
                             .or(() -> newName(type, own, other, known))
+                            .or(() -> earlierName(type, own, other, running))
                             .or(() -> sharedInbox(type, other))
                             .ifPresent(problems::add);
                 }
@@ -104,7 +105,7 @@ record HandlerChanges(Description service, Participant participant) {
                         .formatted(it.name(), describe(it.queue()), type, STOP_FIRST));
     }
 
-    /** A renamed handler looks like that of a new kind of worker, so only the names of the workers tell them apart. */
+    /** A renamed handler looks like that of a new kind of worker, so only the names of the workers distinguish them. */
     private Optional<String> newName(String type, Set<Declared> own, Set<Declared> other, Set<Declared> known) {
         var lacked = without(handlers(other, type), handlers(own, type));
         if (lacked.isEmpty() || !worker(own).equals(worker(other))) {
@@ -119,6 +120,27 @@ record HandlerChanges(Description service, Participant participant) {
                                 + " set(\"messaging.handlers.worker\", \"%s\") on the builder, or with that property"
                                 + " in Spring Boot or Micronaut")
                         .formatted(type, describe(it), describe(lacked.getFirst()), STOP_FIRST, it));
+    }
+
+    /**
+     * Refuses a recorded name only within a named worker, because otherwise the instance may be another kind of worker
+     * that was down. A handler that is running already repeats no further events, so its instances can restart.
+     */
+    private Optional<String> earlierName(
+            String type, Set<Declared> own, Set<Declared> other, List<Set<Declared>> running) {
+        var lacked = without(handlers(other, type), handlers(own, type));
+        if (lacked.isEmpty() || worker(own).isEmpty() || !worker(own).equals(worker(other))) {
+            return Optional.empty();
+        }
+        return handlers(own, type).stream()
+                .filter(it ->
+                        running.stream().noneMatch(one -> handlers(one, type).contains(it)))
+                .findFirst()
+                .map(it -> ("This instance handles %s with %s, and a running one of the same worker with %s instead."
+                                + " If that undoes a rename, each event would be handled twice: keep the running name,"
+                                + " or %s. If this instance is a separate worker, give it another"
+                                + " messaging.handlers.worker")
+                        .formatted(type, describe(it), describe(lacked.getFirst()), STOP_FIRST));
     }
 
     /** A handler that the running instance has only for other types is new for this one, as when two are merged. */

@@ -100,6 +100,16 @@ class HandlerChangesIT {
     }
 
     @Test
+    void a_named_worker_undoes_a_rename_only_when_the_instances_with_the_new_name_have_stopped() throws Exception {
+        workshop.start(named("export").set(WORKER, "heavy")).close();
+        Warren renamed = workshop.start(named("upload").set(WORKER, "heavy"));
+
+        assertRefused(named("export").set(WORKER, "heavy"), "undoes a rename", "the handler \"upload\"");
+        renamed.close();
+        workshop.start(named("export").set(WORKER, "heavy"));
+    }
+
+    @Test
     void instances_share_the_inbox_for_different_queues_only_if_one_consumes_both() throws Exception {
         try (var broker = new BrokerSetup(workshop.vhost)) {
             broker.channel().queueDeclare("a", true, false, false, null);

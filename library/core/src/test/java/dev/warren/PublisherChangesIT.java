@@ -342,6 +342,22 @@ class PublisherChangesIT {
     }
 
     @Test
+    void stored_versions_are_paired_only_if_their_shared_fields_are_equal() throws Exception {
+        Instant later = Instant.now().plus(Duration.ofDays(1));
+        sales.transact(it -> List.of(
+                sales.publishAt(later, it, new BookedV1("same", 1)),
+                sales.publishAt(later, it, new Booked("same", 1)),
+                sales.publishAt(later, it, new BookedV1("different", 1)),
+                sales.publishAt(later, it, new Booked("different", 2))));
+
+        List<Boolean> paired = Sql.select(
+                salesDatabase,
+                "select properties from outbox",
+                row -> VersionsHeader.isPaired(WireProperties.read(row.bytes("properties"))));
+        assertThat(paired).containsExactlyInAnyOrder(true, true, false, false);
+    }
+
+    @Test
     void an_event_that_only_the_consumer_orders_is_parked_unless_it_is_delayed_or_older() throws Exception {
         workshop.start(workshop.service().on(PaidInOrder.class, (paid, t) -> {}))
                 .close();

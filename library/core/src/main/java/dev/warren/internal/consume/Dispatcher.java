@@ -100,7 +100,8 @@ record Dispatcher(
                 "%s does not consume %s: it consumes %s. %s".formatted(recipient.label(), type, consumed, ADD_VERSION);
         if (VersionsHeader.read(delivery.properties()).stream().anyMatch(consumed::contains)) {
             reason +=
-                    ". It may also have been sent in a consumed version, so discard this copy if that one was handled";
+                    ". It may also have been sent in a consumed version, so discard this copy if that one was handled"
+                            + pairingRemedy(delivery);
         }
         return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }
@@ -194,11 +195,18 @@ record Dispatcher(
                         : "An event of this subject was also sent as %s, and the publisher has not paired the versions"
                                 .formatted(older);
                 String reason = doubt + ", so it could take effect twice. Discard this copy if the event was handled in"
-                        + " that version, and otherwise redrive it";
+                        + " that version, and otherwise redrive it" + pairingRemedy(delivery);
                 return Optional.of(new Action.Fail(delivery, Outcome.Failed.permanent(reason)));
             }
         }
         return Optional.empty();
+    }
+
+    private static String pairingRemedy(Delivery delivery) {
+        return VersionsHeader.isUnpaired(delivery.properties())
+                ? ". Have the publisher send each event in every version, with equal values in the fields that they"
+                        + " share, and an event that has only one version in its own transaction"
+                : "";
     }
 
     private Action handle(Delivery delivery, ReceivedEvent event, Route route) {

@@ -4,15 +4,14 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.support.Versions;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * The header that lists the versions in which one transaction sent events of one name and subject. Its last entry says
- * whether each version was sent equally often. Earlier releases write no such entry, and ignore it as a version that
- * they do not consume.
+ * whether each event has a counterpart with equal {@link SharedFields} in every other version. Earlier releases write
+ * no such entry, and ignore it as a version that they do not consume.
  */
 public final class VersionsHeader {
 
@@ -24,13 +23,14 @@ public final class VersionsHeader {
 
     private VersionsHeader() {}
 
-    /** Returns the header's value, given the type of each message with one {@link #key}. */
-    public static List<String> of(List<String> sent) {
-        var value = new ArrayList<String>(new TreeSet<>(sent));
+    /** Returns the header's value, given the messages with one {@link #key}. */
+    public static List<String> of(List<Message> sent) {
+        var versions = new TreeMap<String, List<Message>>();
+        sent.forEach(it -> versions.computeIfAbsent(it.properties().getType(), type -> new ArrayList<>())
+                .add(it));
+        var value = new ArrayList<String>(versions.keySet());
         if (value.size() > 1) {
-            boolean isEven =
-                    value.stream().allMatch(it -> Collections.frequency(sent, it) * value.size() == sent.size());
-            value.add(isEven ? PAIRED : UNPAIRED);
+            value.add(SharedFields.havePairs(List.copyOf(versions.values())) ? PAIRED : UNPAIRED);
         }
         return List.copyOf(value);
     }
@@ -69,11 +69,11 @@ public final class VersionsHeader {
         if (messages.size() < 2) {
             return messages;
         }
-        var types = new HashMap<String, List<String>>();
-        messages.forEach(it -> types.computeIfAbsent(key(it.properties()), key -> new ArrayList<>())
-                .add(it.properties().getType()));
+        var events = new HashMap<String, List<Message>>();
+        messages.forEach(it -> events.computeIfAbsent(key(it.properties()), key -> new ArrayList<>())
+                .add(it));
         var values = new HashMap<String, List<String>>();
-        types.forEach((key, sent) -> values.put(key, of(sent)));
+        events.forEach((key, sent) -> values.put(key, of(sent)));
         return messages.stream()
                 .map(message -> {
                     List<String> value = values.getOrDefault(key(message.properties()), List.of());

@@ -1,6 +1,5 @@
 package dev.warren.internal.publish;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.events.VersionsHeader;
@@ -30,7 +29,8 @@ final class SentVersions {
     /** Each message can change the header of all before it, so further ones of a name and subject stay unpaired. */
     private static final int MOST_PAIRED = 200;
 
-    private static final String SELECT = "select id, properties from /*warren.*/outbox where id = any(?)";
+    private static final String SELECT =
+            "select id, exchange, routing_key, properties, body from /*warren.*/outbox where id = any(?)";
 
     private static final String UPDATE = """
             update /*warren.*/outbox set properties = (?::bytea[])[array_position(?::uuid[], id)] where id = any(?)""";
@@ -39,8 +39,6 @@ final class SentVersions {
 
     /** @param header shared with the messages, which wait in memory for the commit and so get a later value too */
     private record Sent(CopyOnWriteArrayList<String> header, Set<String> types, List<UUID> rows) {}
-
-    private record Stored(UUID id, BasicProperties properties) {}
 
     private final Set<String> withOtherVersions;
     private final Map<Key, Sent> recent = Collections.synchronizedMap(new LinkedHashMap<Key, Sent>() {
@@ -72,7 +70,7 @@ final class SentVersions {
         if (sent.rows().isEmpty()) {
             sent.header().add(type);
         } else if (isNewType || (sent.types().size() > 1 && mayBePaired)) {
-            List<String> header = rewrite(transaction, sent.rows(), type);
+            List<String> header = rewrite(transaction, sent.rows(), message);
             sent.header().clear();
             sent.header().addAll(header);
         }
@@ -80,21 +78,26 @@ final class SentVersions {
         return message.withHeader(VersionsHeader.NAME, sent.header());
     }
 
-    /** Returns the header that it has stored. It counts the rows, because a savepoint may have rolled some back. */
-    private static List<String> rewrite(Connection transaction, List<UUID> rows, String addedType) throws SQLException {
-        List<Stored> stored = Sql.select(
+    /** Returns the header that it has stored. It reads the rows, because a savepoint may have rolled some back. */
+    private static List<String> rewrite(Connection transaction, List<UUID> rows, Message added) throws SQLException {
+        List<Message> stored = Sql.select(
                 transaction,
                 SELECT,
-                row -> new Stored(row.id("id"), WireProperties.read(row.bytes("properties"))),
+                row -> new Message(
+                        row.id("id"),
+                        row.text("exchange"),
+                        row.text("routing_key"),
+                        WireProperties.read(row.bytes("properties")),
+                        row.bytes("body")),
                 Sql.ids(rows));
-        var types = new ArrayList<String>(List.of(addedType));
-        stored.forEach(it -> types.add(it.properties().getType()));
-        List<String> header = VersionsHeader.of(types);
+        var all = new ArrayList<Message>(stored);
+        all.add(added);
+        List<String> header = VersionsHeader.of(all);
         if (!stored.isEmpty()) {
             byte[][] properties = stored.stream()
                     .map(it -> WireProperties.write(Headers.with(it.properties(), VersionsHeader.NAME, header)))
                     .toArray(byte[][]::new);
-            Sql.Values ids = Sql.array("uuid", stored, Stored::id);
+            Sql.Values ids = Sql.array("uuid", stored, Message::id);
             Sql.update(transaction, UPDATE, new Sql.Values("bytea", properties), ids, ids);
         }
         return header;

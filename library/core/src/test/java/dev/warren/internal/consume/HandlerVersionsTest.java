@@ -21,7 +21,7 @@ class HandlerVersionsTest {
 
     private static final String V1 = "order.placed.v1";
     private static final String V2 = "order.placed.v2";
-    private static final List<String> PAIR = VersionsHeader.of(List.of(V1, V2));
+    private static final List<String> PAIR = List.of(V1, V2, VersionsHeader.PAIRED);
     private static final Participant SHOP = new Participant("shop", "shop", Set.of(V1, V2));
 
     private static Instant hour(int number) {
@@ -59,7 +59,7 @@ class HandlerVersionsTest {
 
     @Test
     void a_version_does_not_count_if_the_publisher_has_sent_another_more_often() {
-        Map<String, Object> unpaired = Map.of(VersionsHeader.NAME, VersionsHeader.of(List.of(V1, V2, V2)));
+        Map<String, Object> unpaired = Map.of(VersionsHeader.NAME, List.of(V1, V2, "unpaired"));
 
         assertThat(getsAsWith(unpaired, V1, 4, consumed(V1, 0, 9))).isFalse();
         assertThat(getsAsWith(unpaired, V2, 4, consumed(V2, 0, 9))).isFalse();

@@ -1,5 +1,6 @@
 package dev.warren.internal.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
@@ -11,8 +12,50 @@ import org.junit.jupiter.api.Test;
 class VersionsHeaderTest {
 
     private static Message event(String type, String subject) {
+        return event(type, subject, "{}");
+    }
+
+    private static Message event(String type, String subject, String json) {
         var properties = new BasicProperties.Builder().type(type).headers(Map.of("cloudEvents:subject", subject));
-        return new Message(UUID.randomUUID(), "order.events", type, properties.build(), new byte[0]);
+        return new Message(UUID.randomUUID(), "order.events", type, properties.build(), json.getBytes(UTF_8));
+    }
+
+    private static Message v1(String json) {
+        return event("order.placed.v1", "table", json.replace('\'', '"'));
+    }
+
+    private static Message v2(String json) {
+        return event("order.placed.v2", "table", json.replace('\'', '"'));
+    }
+
+    private static boolean arePaired(Message... sent) {
+        return VersionsHeader.of(List.of(sent)).contains(VersionsHeader.PAIRED);
+    }
+
+    @Test
+    void events_that_differ_in_a_shared_field_are_not_paired() {
+        assertThat(arePaired(v1("{'dish':'pasta'}"), v2("{'dish':'cocktail','count':1}")))
+                .isFalse();
+        assertThat(arePaired(v1("{'dish':null}"), v2("{'dish':'cocktail'}"))).isFalse();
+        assertThat(arePaired(v1("{'items':[{'sku':1}]}"), v2("{'items':[{'sku':2}]}")))
+                .isFalse();
+        assertThat(arePaired(v1("{'items':[1]}"), v2("{'items':[1,2]}"))).isFalse();
+    }
+
+    @Test
+    void a_version_may_add_drop_or_retype_a_field() {
+        assertThat(arePaired(
+                        v1("{'fax':'1','price':1250,'rate':0.5,'pay':'card','items':[{'sku':1}]}"),
+                        v2("{'mail':'a','price':12.50,'rate':0.50,'pay':{},'items':[{'sku':1,'tax':7}]}")))
+                .isTrue();
+    }
+
+    @Test
+    void each_event_needs_its_own_counterpart_in_any_order() {
+        assertThat(arePaired(v1("{'seat':1}"), v1("{'seat':2}"), v2("{'seat':2}"), v2("{'seat':1}")))
+                .isTrue();
+        assertThat(arePaired(v1("{'seat':1}"), v1("{'seat':1}"), v2("{'seat':1}"), v2("{'seat':2}")))
+                .isFalse();
     }
 
     @Test
