@@ -24,6 +24,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -75,7 +76,7 @@ class SagaRepliesIT {
     }
 
     @Event("workshop.settled.v1")
-    record Settled(String payment, String reference, int cents) {}
+    record Settled(String payment, String purpose, int cents) {}
 
     @Event("workshop.revoked.v1")
     record Revoked(String request, Reference reference) {}
@@ -125,6 +126,43 @@ class SagaRepliesIT {
                 new Settled(upper.toLowerCase(Locale.ROOT), "second", 1));
 
         assertThat(workshop.awaitDeadLetters(2)).allMatch(it -> it.reason().contains("correlate(Settled.class"));
+    }
+
+    record Enrolment(long number) {}
+
+    record Ride(UUID id) {}
+
+    @Event("workshop.transferred.v1")
+    record Transferred(long transfer, long reference) {}
+
+    @Event("workshop.admitted.v1")
+    record Admitted(long enrolment, long reference) {}
+
+    @Event("workshop.locked.v1")
+    record Locked(String rideId) {}
+
+    @Test
+    void an_early_event_with_a_likelier_key_is_a_dead_letter_and_others_are_kept() throws Exception {
+        var enrolment = SagaDefinition.of("school", Enrolment.class, Enrolment::number)
+                .step("admit", s -> s.completesOn(Admitted.class).noTimeout())
+                .cancelsOn(Transferred.class);
+        var ride = SagaDefinition.of("ride", Ride.class, Ride::id)
+                .step("lock", s -> s.completesOn(Locked.class).noTimeout());
+        Warren warren = workshop.start(
+                service(workshop, enrolment).saga(ride).publishes(Transferred.class, Admitted.class, Locked.class));
+        String id = "e621e1f8-c36c-495a-93fc-0c247a3e6e5f";
+
+        workshop.publish(
+                new Transferred(900, 17), new Admitted(17, 5), new Locked(id.toUpperCase(Locale.ROOT)), new Locked(id));
+        warren.awaitIdle(Await.LIMIT);
+
+        assertThat(workshop.awaitDeadLetters(2))
+                .anyMatch(it -> it.reason().contains("correlate(Transferred.class"))
+                .anyMatch(it -> it.reason().contains("correlate(Locked.class"));
+        warren.transact(connection -> warren.startSaga(connection, enrolment, new Enrolment(17)));
+        warren.transact(connection -> warren.startSaga(connection, ride, new Ride(UUID.fromString(id))));
+        awaitPosition(warren, "school", "17", "COMPLETED");
+        awaitPosition(warren, "ride", id, "COMPLETED");
     }
 
     @Test

@@ -18,6 +18,8 @@ final class KeyNames {
 
     private static final Pattern ID_SUFFIX = Pattern.compile("(^id|^uuid|_id|_uuid|Id|ID|Uuid|UUID)$");
 
+    private static final Pattern REFERENCE = Pattern.compile("(^ref|_ref|Ref)(erence)?($|_|[A-Z])");
+
     /** The field of the data from which the key is made, or an empty string if that is unknown. */
     private final String keyField;
 
@@ -28,6 +30,9 @@ final class KeyNames {
 
     /** Less certain than the entity, and empty if the key's field states that. */
     private final Set<String> likely = new HashSet<>();
+
+    /** The words for the process: the names of the saga, of its data, and of the subjects of its own events. */
+    private final Set<String> ofProcess = new HashSet<>();
 
     KeyNames(SagaModel<?> saga, Events events, Optional<SampleKey> sample) {
         keyField = sample.flatMap(SampleKey::field).orElse("");
@@ -41,19 +46,23 @@ final class KeyNames {
             likely.add(entity);
             idFields(saga.type()).findFirst().ifPresent(it -> likely.add(entityOf(it.getName())));
         }
+        // These events and the data are made from each other, so a subject that the data lacks is its id.
+        var own = new HashSet<Class<?>>(saga.published());
+        own.addAll(saga.starts().keySet());
+        for (Class<?> type : own) {
+            events.definition(type)
+                    .subjectProperty()
+                    .map(it -> entityOf(it.name()))
+                    .filter(it -> !ofData.contains(it))
+                    .ifPresent(ofProcess::add);
+        }
         if (sample.isEmpty() || (!keyField.isEmpty() && stated.isEmpty())) {
-            // These events and the data are made from each other, so a subject that the data lacks is its id.
-            var own = new HashSet<Class<?>>(saga.published());
-            own.addAll(saga.starts().keySet());
-            for (Class<?> type : own) {
-                events.definition(type)
-                        .subjectProperty()
-                        .map(it -> entityOf(it.name()))
-                        .filter(it -> !ofData.contains(it))
-                        .ifPresent(likely::add);
-            }
+            likely.addAll(ofProcess);
         }
         likely.remove("");
+        ofProcess.add(entityOf(saga.name()));
+        ofProcess.add(entityOf(saga.type().getSimpleName()));
+        ofProcess.remove("");
     }
 
     /** Returns the field of an event that is named like the key, while its subject is not. */
@@ -82,6 +91,16 @@ final class KeyNames {
     boolean mayBeKey(String field) {
         String name = entityOf(field);
         return name.endsWith(entity) || likely.contains(name) || (keyField.isEmpty() && ofData.contains(name));
+    }
+
+    /** Banks and payment providers return the caller's key as a reference, behind an id of their own. */
+    boolean isReferenceBeside(String subject, String field) {
+        String name = entityOf(subject);
+        boolean isAboutProcess = subject.equals(keyField)
+                || mayBeKey(subject)
+                || REFERENCE.matcher(subject).find()
+                || (!name.isEmpty() && ofProcess.stream().anyMatch(it -> it.contains(name) || name.contains(it)));
+        return !isAboutProcess && REFERENCE.matcher(field).find();
     }
 
     boolean mentionsEntity(String field) {

@@ -55,7 +55,7 @@ public final class SagaCatalog {
                                 event -> events.definition(event.getClass())
                                         .subject()
                                         .apply(event),
-                                new SagaKeyFields(saga, events)::possibleKeys,
+                                new SagaKeyFields(saga, events),
                                 effects,
                                 events.forSagas())));
     }

@@ -1,6 +1,7 @@
 package dev.warren.internal.declarations;
 
 import dev.warren.internal.events.Subjects;
+import dev.warren.internal.saga.OtherKeys;
 import dev.warren.saga.SagaModel;
 import dev.warren.saga.Step;
 import java.lang.reflect.Field;
@@ -12,11 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds where the events of a saga may have its key, if that is not where the saga looks. Thread-safe. */
-final class SagaKeyFields {
+final class SagaKeyFields implements OtherKeys {
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -24,8 +26,10 @@ final class SagaKeyFields {
     /**
      * @param source describes the value in an error message
      * @param takesNumbers an amount or a count often equals the number of some instance, which proves nothing
+     * @param isLikely whether the names suggest that it is the key, and that the subject is not
      */
-    private record Candidate(String source, Function<Object, @Nullable Object> reader, boolean takesNumbers) {}
+    private record Candidate(
+            String source, Function<Object, @Nullable Object> reader, boolean takesNumbers, boolean isLikely) {}
 
     private final SagaModel<?> saga;
     private final Events events;
@@ -41,7 +45,7 @@ final class SagaKeyFields {
                 .filter(it ->
                         !saga.starts().containsKey(it) && !saga.correlations().containsKey(it))
                 .toList();
-        sample = matchedBySubject.isEmpty() ? Optional.empty() : SampleKey.of(saga);
+        sample = matchedBySubject.isEmpty() && saga.correlations().isEmpty() ? Optional.empty() : SampleKey.of(saga);
         idClasses = IdClasses.in(List.of(saga.type()));
     }
 
@@ -88,11 +92,32 @@ final class SagaKeyFields {
         }
     }
 
-    /** Returns the texts in an event that could be a key of the saga, each with a description of its source. */
-    Map<String, String> possibleKeys(Object event) {
+    @Override
+    public Optional<String> likelierThan(String key, Object event) {
+        if (isReply(event.getClass())) {
+            return Optional.empty();
+        }
+        boolean isImpossible = !canBeKey(key);
+        Map<String, String> others = keysIn(event, it -> isImpossible || it.isLikely());
+        return others.entrySet().stream()
+                .filter(it -> !it.getKey().isBlank() && !it.getKey().equals(key) && canBeKey(it.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private boolean canBeKey(String text) {
+        return sample.isEmpty() || sample.get().allows(text);
+    }
+
+    @Override
+    public Map<String, String> possibleKeys(Object event) {
+        return keysIn(event, it -> true);
+    }
+
+    private Map<String, String> keysIn(Object event, Predicate<Candidate> isWanted) {
         var keys = new LinkedHashMap<String, String>();
         for (Candidate candidate : candidates.computeIfAbsent(event.getClass(), this::candidatesIn)) {
-            Object value = candidate.reader().apply(event);
+            Object value = isWanted.test(candidate) ? candidate.reader().apply(event) : null;
             if (value == null || !IdClasses.isId(value.getClass())) {
                 continue;
             }
@@ -123,7 +148,7 @@ final class SagaKeyFields {
     private List<Candidate> candidatesIn(Class<?> type) {
         Function<Object, ?> correlation = saga.correlations().get(type);
         if (correlation != null) {
-            return List.of(new Candidate("its key with or without an id class", it -> correlation.apply(it), true));
+            return List.of(new Candidate("another form of its key", it -> correlation.apply(it), true, false));
         }
         if (!matchedBySubject.contains(type)) {
             return List.of();
@@ -138,13 +163,16 @@ final class SagaKeyFields {
             String name = field.getName();
             // If the subject is named like the key, a second id of that kind is another party, as in a transfer.
             if (name.equals(subject) || !names.isKey(subject)) {
-                boolean isReference = KeyNames.hasIdSuffix(name) || field.getType() == String.class;
+                boolean isIdOrText = KeyNames.hasIdSuffix(name) || field.getType() == String.class;
+                boolean isLikely = names.isReferenceBeside(subject, name);
                 found.add(new Candidate(
                         "its field \"%s\"".formatted(name),
                         Subjects.named(type, name),
                         name.equals(subject)
                                 || names.mentionsEntity(name)
-                                || (isReference && !names.mayBeKey(subject))));
+                                || isLikely
+                                || (isIdOrText && !names.mayBeKey(subject)),
+                        isLikely));
             }
         }
         return found;

@@ -82,6 +82,14 @@ record SampleKey(Object key, Map<String, String> ids) {
         return ids.size() == 1 ? ids.keySet().stream().findFirst() : Optional.empty();
     }
 
+    /** Returns false if the key is a UUID or a number, and none of its type has this text. */
+    boolean allows(String text) {
+        return !STRICT_TYPES.contains(key.getClass())
+                || Optional.ofNullable(IdClasses.convert(text, key.getClass()))
+                        .filter(it -> it.toString().equals(text))
+                        .isPresent();
+    }
+
     /** Returns whether the subject is only one part of the key, or has another text even if both have the same id. */
     boolean differsFrom(Subjects.Property subject) {
         return (ids.size() > 1 && ids.containsKey(subject.name())) || hasOtherText(subject.type());

@@ -32,7 +32,7 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     final StateFormat<T> format;
     final KeptEvents keptEvents;
     final StepLinks<T> links;
-    final Function<Object, Map<String, String>> possibleKeys;
+    final OtherKeys otherKeys;
     final Map<String, ReplyMatching> matchingByFingerprint = new HashMap<>();
     final String fingerprintWithoutMatching;
     private final SagaModel<T> model;
@@ -41,19 +41,16 @@ public final class StepsProgram<T> implements Program<SagaState<T>, SagaInput, S
     private final Map<String, String> repliesOfActions = new HashMap<>();
     private final Map<String, String> repliesOfCompensations = new HashMap<>();
 
-    /**
-     * @param subjects returns the subject of an event
-     * @param possibleKeys returns the texts in an event that could be a key of the saga, each with its source
-     */
+    /** @param subjects returns the subject of an event */
     public StepsProgram(
             SagaModel<T> model,
             JsonCodec codec,
             Function<Object, ? extends @Nullable Object> subjects,
-            Function<Object, Map<String, String>> possibleKeys,
+            OtherKeys otherKeys,
             Map<String, EffectHandler> effects,
             SagaEventTypes events) {
         this.model = model;
-        this.possibleKeys = possibleKeys;
+        this.otherKeys = otherKeys;
         hasCalls = !model.effects().isEmpty();
         decider = new SagaDecider<>(model, subjects);
         calls = new EffectCalls(model.name(), decider, Map.copyOf(effects));
