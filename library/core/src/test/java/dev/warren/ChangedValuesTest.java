@@ -1,8 +1,11 @@
 package dev.warren;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.warren.TillMessages.TYPE;
+import static dev.warren.TillMessages.bytes;
+import static dev.warren.TillMessages.published;
+import static dev.warren.TillMessages.read;
+import static dev.warren.TillMessages.write;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -11,11 +14,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Feature;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -27,23 +26,18 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.StdConverter;
-import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.internal.amqp.Delivery;
+import dev.warren.TillMessages.Charged;
+import dev.warren.TillMessages.Method;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.codec.Jackson2Codec;
 import dev.warren.internal.codec.MessageSource;
 import dev.warren.internal.events.EventMessages;
-import dev.warren.internal.events.Message;
-import dev.warren.internal.events.PlainMessages;
 import dev.warren.internal.events.UnreadableMessageException;
 import dev.warren.internal.starter.DisabledService;
-import dev.warren.messaging.PublishedEvent;
 import dev.warren.messaging.requests.Format;
 import dev.warren.messaging.requests.Formats;
-import io.opentelemetry.api.trace.SpanContext;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -56,7 +50,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,13 +57,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The publisher and the consumer of an event each have their own class. */
 class ChangedValuesTest {
-    private static final String TYPE = "till.charged.v1";
-
     @Event(TYPE)
     record Sent(String order, BigDecimal amount) {}
-
-    @Event(TYPE)
-    record Charged(String order, long amount) {}
 
     @Event(TYPE)
     record Many(
@@ -111,43 +99,6 @@ class ChangedValuesTest {
 
     static class Size {
         public int width;
-    }
-
-    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
-    @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
-    static class Method {}
-
-    static class Card extends Method {
-        public long fee;
-    }
-
-    private static Message write(WarrenBuilder publisher, Object event, String encoding) {
-        publisher.publishes(event.getClass());
-        return new EventMessages<>(publisher.participant(), publisher.contract(), encoding)
-                .write(new PublishedEvent(event, 1, Instant.EPOCH), null, SpanContext.getInvalid());
-    }
-
-    private static Message write(Object event) {
-        return write(Warren.service("till"), event, "json");
-    }
-
-    private static Object read(Class<?> type, BasicProperties properties, byte[] body) {
-        var consumer = Warren.service("ledger").on(type, (it, transaction) -> {});
-        return new EventMessages<>(consumer.participant(), consumer.contract())
-                .read(properties, body)
-                .event();
-    }
-
-    private static Object read(Class<?> type, Message message) {
-        return read(type, message.properties(), message.body());
-    }
-
-    private static BasicProperties published() {
-        return write(new Charged("A", 1)).properties();
-    }
-
-    private static byte[] bytes(String json) {
-        return json.replace('\'', '"').getBytes(UTF_8);
     }
 
     @ParameterizedTest
@@ -280,6 +231,40 @@ class ChangedValuesTest {
     }
 
     @Event(TYPE)
+    record Keyed(
+            String order,
+            List<Map<Integer, String>> months,
+            Map<Parcel, Integer> sizes,
+            Map<Byte, Integer> levels,
+            Map<Double, Integer> rates,
+            Map<UUID, Integer> ids,
+            Map<Date, Integer> days) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'months':[{'01':'a','1':'b'}]       | two keys of a map
+            'sizes':{'HUGE':1,'TINY':2}         | two keys of a map
+            'levels':{'200':1}                  | type Byte does not write
+            'rates':{'12345678901234567.89':1}  | type Double does not write
+            'ids':{'1-2-3-4-5':1}               | type UUID does not write
+            'days':{'2027-03-04T10:15:30':1}    | type Date does not write
+            """)
+    void a_key_that_would_change_or_replace_another_is_refused(String fields, String reason) {
+        assertThatThrownBy(() -> read(Keyed.class, published(), bytes("{'order':'A'," + fields + "}")))
+                .isInstanceOf(UnreadableMessageException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void different_maps_may_spell_a_key_differently() {
+        byte[] body = bytes("{'order':'A','months':[{'01':'a'},{'1':'b'}],'sizes':{'SMALL':1,'HUGE':2}}");
+
+        assertThat(read(Keyed.class, published(), body))
+                .hasFieldOrPropertyWithValue("months", List.of(Map.of(1, "a"), Map.of(1, "b")))
+                .hasFieldOrPropertyWithValue("sizes", Map.of(Parcel.SMALL, 1, Parcel.UNKNOWN, 2));
+    }
+
+    @Event(TYPE)
     record Times(String order, Instant at, Date date, LocalDateTime local, Duration pause) {}
 
     @Test
@@ -303,49 +288,6 @@ class ChangedValuesTest {
 
         assertThat(received).hasFieldOrPropertyWithValue("pause", Duration.ofMillis(90_500));
         assertThatThrownBy(() -> read(Times.class, published(), body)).hasMessageContaining("unknown unit");
-    }
-
-    @Test
-    void a_key_may_be_repeated_only_with_the_same_value() {
-        assertThat(readForeign("{'amount':5,'amount':5,'order':'A'}")).isEqualTo(new Charged("A", 5));
-        assertThatThrownBy(() -> readForeign("{'amount':5,'amount':6,'order':'A'}"))
-                .hasMessageContaining("two values for one key");
-    }
-
-    @Event(TYPE)
-    record Noted(String order, Map<String, Object> details, Timestamp at) {}
-
-    @Event(TYPE)
-    static class Booked {
-        public String order = "A";
-        public ZonedDateTime at = ZonedDateTime.parse("2027-01-01T08:00+09:00[Asia/Tokyo]");
-    }
-
-    private static Message writeAndConsume(Object event) {
-        return write(Warren.service("till").consumes(event.getClass()), event, "json");
-    }
-
-    @Test
-    void a_publisher_leaves_the_type_of_a_value_to_the_consumers_class() {
-        var id = new UUID(1, 2);
-
-        assertThat(read(Noted.class, write(new Noted("A", Map.of("a", id), null))))
-                .isEqualTo(new Noted("A", Map.of("a", id.toString()), null));
-        assertThat(read(Times.class, write(new Booked())))
-                .hasFieldOrPropertyWithValue("at", Instant.parse("2026-12-31T23:00:00Z"));
-    }
-
-    @Test
-    void a_value_that_would_not_come_back_is_not_published() {
-        var fitting = new Noted("A", Map.of("a", List.of(1, "b", true)), Timestamp.from(Instant.ofEpochMilli(1)));
-
-        assertThat(read(Noted.class, writeAndConsume(fitting))).isEqualTo(fitting);
-        assertThatThrownBy(() -> writeAndConsume(new Noted("A", Map.of("a", List.of(new UUID(1, 2))), null)))
-                .hasMessageContainingAll("field details", "java.util.UUID", "Declare the type");
-        assertThatThrownBy(() ->
-                        writeAndConsume(new Noted("A", Map.of(), Timestamp.from(Instant.ofEpochSecond(1, 1_000)))))
-                .hasMessageContaining("cut to milliseconds");
-        assertThatThrownBy(() -> writeAndConsume(new Booked())).hasMessageContaining("would lose its zone");
     }
 
     @Test
@@ -386,81 +328,6 @@ class ChangedValuesTest {
                 .hasMessageContaining("nanoseconds");
     }
 
-    @Event(TYPE)
-    @JsonInclude(Include.NON_DEFAULT)
-    record Sparse(String order, long amount) {}
-
-    @Test
-    void a_publisher_that_omits_zeros_says_so() {
-        var omitting = new ObjectMapper().setDefaultPropertyInclusion(Include.NON_DEFAULT);
-        var byMapper = write(Warren.service("till").json(omitting), new Charged("A", 0), "json");
-
-        assertThat(List.of(byMapper, write(new Sparse("A", 0)))).allSatisfy(it -> {
-            assertThat(it.body()).isEqualTo(bytes("{'order':'A'}"));
-            assertThat(read(Charged.class, it)).isEqualTo(new Charged("A", 0));
-        });
-    }
-
-    private static Object readForeign(String json) {
-        return readForeign(Charged.class, null, json);
-    }
-
-    private static <E> Object readForeign(Class<E> type, @Nullable String contentType, String json) {
-        var consumer = Warren.service("ledger")
-                .consumes(type, from -> from.queue("charges"))
-                .on(type, (it, transaction) -> {});
-        var messages = new EventMessages<>(consumer.participant(), consumer.contract());
-        var properties = new BasicProperties.Builder()
-                .messageId("1")
-                .contentType(contentType)
-                .build();
-        Delivery delivery =
-                messages.identified(PlainMessages.from("charges", Delivery.stored(properties, bytes(json))));
-        return messages.read(delivery.properties(), delivery.body()).event();
-    }
-
-    @Test
-    void a_foreign_publisher_may_omit_zeros_but_not_every_field() {
-        assertThat(readForeign("{'till':7,'order':'A'}")).isEqualTo(new Charged("A", 0));
-        assertThatThrownBy(() -> readForeign("{'order':'A','amount':19.99}")).hasMessageContaining("would lose digits");
-        assertThatThrownBy(() -> readForeign("{'data':{'order':'A','amount':5}}"))
-                .hasMessageContaining("none of the fields of Charged");
-    }
-
-    @Event(TYPE)
-    record TillVisit(String id, String order) {}
-
-    @Event(TYPE)
-    record TillUpload(String id, String order, Map<String, Object> data) {}
-
-    @Event(TYPE)
-    record TillEnvelope(String id, TillVisit data) {}
-
-    @Event(TYPE)
-    record TillAttributes(String source, @Nullable String subject) {}
-
-    @ParameterizedTest
-    @ValueSource(strings = {"application/cloudevents+json", "application/json"})
-    void a_structured_cloud_event_from_an_existing_queue_needs_a_class_for_its_envelope(String contentType) {
-        String json = "{'specversion':'1.0','id':'1','source':'/till','type':'visit','data':{'id':'7','order':'A'}}";
-
-        assertThatThrownBy(() -> readForeign(TillVisit.class, contentType, json))
-                .hasMessageContaining("Envelope(String specversion, TillVisit data)");
-        assertThatThrownBy(() -> readForeign(TillUpload.class, contentType, json))
-                .hasMessageContaining("structured CloudEvent");
-        assertThat(readForeign(TillEnvelope.class, contentType, json))
-                .isEqualTo(new TillEnvelope("1", new TillVisit("7", "A")));
-        assertThat(readForeign(TillAttributes.class, contentType, json)).isEqualTo(new TillAttributes("/till", null));
-    }
-
-    @Test
-    void a_foreign_message_that_an_earlier_release_has_stored_is_read_as_before() {
-        var stored = published().builder().appId(null).headers(Map.of("warren-plain-json", true));
-
-        assertThat(read(Charged.class, stored.build(), bytes("{'order':'A','amount':null}")))
-                .isEqualTo(new Charged("A", 0));
-    }
-
     @Test
     void the_data_of_a_saga_gets_zero_for_an_added_field() throws IOException {
         assertThat(new Description("ledger").codec.read(bytes("{'order':'A'}"), Charged.class))
@@ -492,38 +359,5 @@ class ChangedValuesTest {
 
         assertThatThrownBy(() -> formats.read(Format.JSON, bytes("{'order':'A','amount':19.99}"), Charged.class))
                 .isInstanceOf(Formats.UnreadableBodyException.class);
-    }
-
-    record Id<T>(String value) {}
-
-    interface Customer {}
-
-    @Event(TYPE)
-    record Billed(String order, Id<Customer> customer) {}
-
-    @Test
-    void the_argument_of_a_typed_id_need_not_be_readable() {
-        var service = new DisabledService(Warren.service("ledger").on(Billed.class, (it, transaction) -> {}));
-        var billed = new Billed("A", new Id<>("7"));
-
-        assertThat(service.transmit(billed).event()).isEqualTo(billed);
-    }
-
-    static class Pay {
-        public String payer = "Ada";
-    }
-
-    static class Voucher extends Pay {
-        public String code = "TEN";
-    }
-
-    @Event(TYPE)
-    record Paid(String order, List<Pay> parts, Method method) {}
-
-    @Test
-    void a_subclass_is_published_only_if_it_would_be_read_as_itself() {
-        assertThatNoException().isThrownBy(() -> write(new Paid("A", List.of(new Pay()), new Card())));
-        assertThatThrownBy(() -> write(new Paid("A", List.of(new Pay(), new Voucher()), new Card())))
-                .hasMessageContainingAll("Voucher, which would be read as its superclass", "@JsonTypeInfo");
     }
 }

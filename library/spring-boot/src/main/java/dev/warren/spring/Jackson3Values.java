@@ -1,6 +1,7 @@
 package dev.warren.spring;
 
 import dev.warren.internal.codec.JsonScalar;
+import dev.warren.internal.codec.MapKeys;
 import dev.warren.internal.codec.ValueCheck;
 import dev.warren.internal.codec.ValueCheck.Target;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.SettableBeanProperty;
@@ -79,6 +81,22 @@ final class Jackson3Values extends ValueDeserializerModifier {
             BeanDescription.Supplier type,
             ValueDeserializer<?> standard) {
         return ValueCheck.covers(array.getRawClass(), standard) ? new Values(standard) : standard;
+    }
+
+    @Override
+    public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
+        if (!MapKeys.covers(keys.getRawClass(), standard)) {
+            return standard;
+        }
+        return new KeyDeserializer() {
+            @Override
+            public @Nullable Object deserializeKey(String text, DeserializationContext context) {
+                Object key = standard.deserializeKey(text, context);
+                return context.getAttribute(ValueCheck.class) instanceof ValueCheck check
+                        ? check.keys().read(keys.getRawClass(), text, key)
+                        : key;
+            }
+        };
     }
 
     private static List<SettableBeanProperty> numberSetters(ValueDeserializer<?> deserializer) {

@@ -77,6 +77,7 @@ public abstract class CheckingReader<R, P> implements JsonMapping {
         misnamed.requireNoneLost(json, (body, remaining) -> read(reader, body, remaining, null));
         if (values != null) {
             values.requireUnchanged();
+            values.keys().requireUnchanged(json);
             misnamed.requireKnownField(json, event);
             // What Warren has published was written by a mapper, so it need not be parsed again.
             if (!MessageSource.current().sendsZeros()

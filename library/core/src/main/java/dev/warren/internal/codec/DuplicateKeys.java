@@ -27,6 +27,29 @@ final class DuplicateKeys {
         }
     }
 
+    /** @param synonyms the key that each of some other keys stands for */
+    static boolean hasSynonyms(byte[] json, Map<String, String> synonyms) {
+        var open = new ArrayDeque<Map<String, String>>();
+        try (var parser = LENIENT.createParser(json)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_OBJECT) {
+                    open.push(new HashMap<>());
+                } else if (token == JsonToken.END_OBJECT) {
+                    open.pop();
+                } else if (token == JsonToken.FIELD_NAME) {
+                    String key = parser.getText();
+                    String earlier = open.element().put(synonyms.getOrDefault(key, key), key);
+                    if (earlier != null && !earlier.equals(key)) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (IOException onlyTheApplicationsMapperReadsIt) {
+            return false;
+        }
+    }
+
     /** An equal value is harmless. Jackson writes one if a class has a property with the name of its type id. */
     private static boolean hasDifferentValues(byte[] json) {
         var open = new ArrayDeque<Map<String, String>>();

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.CreatorProperty;
@@ -73,6 +74,22 @@ final class Jackson2Values extends BeanDeserializerModifier {
     public JsonDeserializer<?> modifyReferenceDeserializer(
             DeserializationConfig config, ReferenceType optional, BeanDescription type, JsonDeserializer<?> standard) {
         return ValueCheck.covers(optional.getRawClass(), standard) ? new Values(standard) : standard;
+    }
+
+    @Override
+    public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
+        if (!MapKeys.covers(keys.getRawClass(), standard)) {
+            return standard;
+        }
+        return new KeyDeserializer() {
+            @Override
+            public @Nullable Object deserializeKey(String text, DeserializationContext context) throws IOException {
+                Object key = standard.deserializeKey(text, context);
+                return context.getAttribute(ValueCheck.class) instanceof ValueCheck check
+                        ? check.keys().read(keys.getRawClass(), text, key)
+                        : key;
+            }
+        };
     }
 
     private static List<SettableBeanProperty> numberSetters(JsonDeserializer<?> deserializer) {

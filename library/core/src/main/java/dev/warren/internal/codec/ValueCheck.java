@@ -57,6 +57,7 @@ public final class ValueCheck {
 
     private final MessageSource source;
     private final ValueForms forms;
+    private final MapKeys keys;
     private final boolean isResultUsed;
     private List<Target> received = new ArrayList<>();
     private @Nullable String problem;
@@ -65,7 +66,12 @@ public final class ValueCheck {
     ValueCheck(MessageSource source, JsonMapping mapper, boolean isResultUsed) {
         this.source = source;
         this.forms = new ValueForms(mapper, source.isSerde(), source.isProtobuf());
+        this.keys = new MapKeys(forms);
         this.isResultUsed = isResultUsed;
+    }
+
+    public MapKeys keys() {
+        return keys;
     }
 
     /** A missing boolean is false, because publishers commonly omit flags that are not set. */
@@ -75,8 +81,7 @@ public final class ValueCheck {
 
     /** Returns whether a deserializer must report its values. That of an application may convert them on purpose. */
     public static boolean covers(Class<?> type, Object deserializer) {
-        String name = deserializer.getClass().getName();
-        if (!name.startsWith("com.fasterxml.jackson.") && !name.startsWith("tools.jackson.")) {
+        if (!isOfJackson(deserializer)) {
             return false;
         }
         if (type.isArray()) {
@@ -84,8 +89,13 @@ public final class ValueCheck {
         }
         // An enum with a @JsonCreator has another deserializer.
         return type.isEnum()
-                ? name.endsWith(".EnumDeserializer")
+                ? deserializer.getClass().getName().endsWith(".EnumDeserializer")
                 : type == Object.class || ValueKind.of(type) != ValueKind.UNTYPED;
+    }
+
+    static boolean isOfJackson(Object deserializer) {
+        String name = deserializer.getClass().getName();
+        return name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson.");
     }
 
     /** Returns whether an array holds the parts of one value, which are not reported. Serde has no such form. */
@@ -106,9 +116,7 @@ public final class ValueCheck {
             fail(target, forms.refusal(target, value));
         } else if (losesDigits(type, value)) {
             fail(target, "would lose digits of its number. Declare it as BigDecimal");
-        } else if ((type == byte.class || type == Byte.class)
-                && value.isNumeric()
-                && value.number().doubleValue() > Byte.MAX_VALUE) {
+        } else if (overflowsByte(type, value)) {
             fail(target, "is above 127, and would become negative. Declare it as int");
         } else if (!isResultUsed
                 && isUntypedDecimal(type, value)
@@ -118,6 +126,12 @@ public final class ValueCheck {
                     would lose digits of its number in the application's mapper. Declare it as BigDecimal, or set \
                     warren.json=default to read with Warren's mapper""");
         }
+    }
+
+    static boolean overflowsByte(Class<?> type, JsonScalar value) {
+        return (type == byte.class || type == Byte.class)
+                && value.isNumeric()
+                && value.number().doubleValue() > Byte.MAX_VALUE;
     }
 
     private static boolean losesDigits(Class<?> type, JsonScalar value) {
