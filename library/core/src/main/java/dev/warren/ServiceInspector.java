@@ -11,12 +11,14 @@ import dev.warren.internal.declarations.ServiceEvents;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.QueueInspection;
+import dev.warren.internal.runtime.ConsumedType;
 import dev.warren.internal.runtime.Deployment;
 import dev.warren.internal.runtime.DeploymentCheck;
 import dev.warren.internal.runtime.PublishedFields;
 import dev.warren.internal.runtime.PublishedType;
 import dev.warren.internal.saga.ReleaseCheck;
 import dev.warren.internal.saga.SagaInspection;
+import dev.warren.internal.support.Routes;
 import dev.warren.messaging.database.Sql;
 import dev.warren.messaging.recovery.QueueReport;
 import dev.warren.saga.SagaReport;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
@@ -74,7 +77,26 @@ record ServiceInspector(Description service, EngineOptions options) {
             WireFields.of(service.codec, event, isPlain)
                     .ifPresent(fields -> types.add(new PublishedType(name, event, fields, removed, isCertain)));
         }
-        return new PublishedFields(service.name, types);
+        return new PublishedFields(service.name, types, consumedTypes());
+    }
+
+    private List<ConsumedType> consumedTypes() {
+        var types = new ArrayList<ConsumedType>();
+        Routes routes = service.participant().routes();
+        for (Class<?> event : service.consumed) {
+            // The stricter check of a published class covers its reading too.
+            if (service.published.contains(event) && !service.inferred.contains(event)) {
+                continue;
+            }
+            String name = service.definition(event).name();
+            Map<String, String> fields = WireFields.read(
+                    service.codec, event, service.genericTypes.getOrDefault(event, event), routes.hasSource(name));
+            Set<String> removed = Set.copyOf(service.removedFields.getOrDefault(event, Set.of()));
+            if (!fields.isEmpty()) {
+                types.add(new ConsumedType(name, event, fields, removed));
+            }
+        }
+        return types;
     }
 
     private List<String> renamedListeners(java.sql.Connection transaction) throws SQLException {

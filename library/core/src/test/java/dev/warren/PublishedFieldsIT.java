@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.internal.spi.FrameworkHooks;
 import java.sql.SQLException;
@@ -108,6 +109,33 @@ class PublishedFieldsIT {
         release(Signed.class).start().close();
 
         assertThat(recorded("true")).hasSize(3);
+    }
+
+    @Event(TYPE)
+    record Commented(String order, String comment) {}
+
+    @Event(TYPE)
+    record Aliased(String order, @JsonAlias("note") String comment) {}
+
+    @Event(TYPE)
+    record Attributed(String order, String author) {}
+
+    private WarrenBuilder reader(Class<?> event) {
+        return workshop.service().on(event, (it, transaction) -> {});
+    }
+
+    @Test
+    void a_consumer_may_drop_a_field_but_replaces_one_only_with_its_json_name_or_a_confirmation() throws Exception {
+        reader(Noted.class).start().close();
+
+        assertRefused(reader(Commented.class), "@JsonProperty(\"note\")", "removedFields(Commented.class, \"note\")");
+        assertThat(List.of(
+                        reader(First.class),
+                        reader(Extended.class),
+                        reader(Aliased.class),
+                        reader(Attributed.class).removedFields(Attributed.class, "note")))
+                .allSatisfy(it -> assertThat(it.check()).noneMatch(problem -> problem.startsWith("REMOVED_FIELD")));
+        assertThat(reader(Attributed.class).check()).anyMatch(it -> it.startsWith("REMOVED_FIELD"));
     }
 
     @Test

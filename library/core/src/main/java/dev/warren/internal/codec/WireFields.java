@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -19,15 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Lists the JSON fields that a codec writes for an event class. A nested field has a path such as {@code lines.price},
- * whether or not {@code lines} is a list. An asterisk stands for the key of a map. Each known subtype has its own
- * paths, such as {@code payment.<Card>} and {@code payment.<Card>.amount}.
+ * Lists the JSON fields that a codec writes or reads for an event class. A nested field has a path such as
+ * {@code lines.price}, whether or not {@code lines} is a list. An asterisk stands for the key of a map. Each known
+ * subtype has its own paths, such as {@code payment.<Card>} and {@code payment.<Card>.amount}.
  */
 public final class WireFields {
     /** Classes that refer to each other have exponentially many paths. */
@@ -39,7 +41,16 @@ public final class WireFields {
     private record Accessor(Class<?> owner, Type type, List<Annotation> annotations) {}
 
     /** @param accessors the getters come first, because a mapper prefers them */
-    private record Property(String name, List<Accessor> accessors) {
+    private record Property(String name, List<String> aliases, List<Accessor> accessors) {
+
+        /** The application's classes count as one type, because a release may rename them. */
+        String typeName() {
+            Class<?> type = accessors.isEmpty()
+                    ? Object.class
+                    : TYPES.constructType(accessors.getFirst().type()).getRawClass();
+            Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+            return boxed.getName().startsWith("java.") ? boxed.getSimpleName() : "Object";
+        }
 
         Stream<Annotation> annotations() {
             return accessors.stream().flatMap(it -> it.annotations().stream());
@@ -56,6 +67,7 @@ public final class WireFields {
     private final Map<Class<?>, List<Property>> properties = new HashMap<>();
     private final Deque<JavaType> enclosing = new ArrayDeque<>();
     private final Set<String> paths = new TreeSet<>();
+    private final Map<String, String> typeNames = new TreeMap<>();
 
     private WireFields(Function<Class<?>, JsonFields> mapper) {
         this.mapper = mapper;
@@ -75,11 +87,29 @@ public final class WireFields {
         if (!mapper.apply(event).isBean() && EventClass.fields(event).findAny().isPresent()) {
             return Optional.empty();
         }
+        return Optional.of(List.copyOf(collect(mapper, event).paths));
+    }
+
+    /**
+     * @param type the event class with its type arguments
+     * @param isPlain whether the event comes from an existing queue
+     * @return the name of the Java type for each path, including those of aliases; empty if the application's own code
+     *     reads the event
+     */
+    public static Map<String, String> read(CheckedCodec codec, Class<?> event, Type type, boolean isPlain) {
+        if (codec.isCustom()) {
+            return Map.of();
+        }
+        boolean usesFramework = codec.usesFramework(type, isPlain);
+        return collect(it -> usesFramework ? codec.frameworkFields(it) : codec.readFields(event, it), type).typeNames;
+    }
+
+    private static WireFields collect(Function<Class<?>, JsonFields> mapper, Type event) {
         var fields = new WireFields(mapper);
         JavaType type = TYPES.constructType(event);
         fields.enclosing.push(type);
         fields.addProperties(type, UnaryOperator.identity());
-        return Optional.of(List.copyOf(fields.paths));
+        return fields;
     }
 
     /** @param pathOf returns the path for the name of one of the owner's properties */
@@ -96,6 +126,8 @@ public final class WireFields {
             } else {
                 String path = pathOf.apply(property.name());
                 paths.add(path);
+                typeNames.put(path, property.typeName());
+                property.aliases().forEach(it -> typeNames.put(pathOf.apply(it), property.typeName()));
                 addContent(owner, property, name -> path + "." + name);
             }
         }
@@ -167,7 +199,7 @@ public final class WireFields {
         List<String> ignored = ignorals == null || ignorals.allowGetters() ? List.of() : List.of(ignorals.value());
         return written.properties().stream()
                 .filter(it -> !ignored.contains(it.name()))
-                .map(it -> new Property(it.name(), accessors(type, it.member())))
+                .map(it -> new Property(it.name(), it.aliases(), accessors(type, it.member())))
                 .filter(it -> !it.has("JsonBackReference"))
                 .toList();
     }

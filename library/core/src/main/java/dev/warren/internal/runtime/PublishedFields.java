@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the fields of the types that a service publishes, and refuses a release that lacks one of them. A consumer
- * cannot do that, because a renamed field looks to it like one that it has added itself. Thread-safe.
+ * cannot do that, because a renamed field looks to it like one that it has added itself. It also records the
+ * fields of each {@link ConsumedType}. Thread-safe.
  *
  * <p>A recorded set of fields is always accepted, so that an earlier release can start again. A new set is compared
  * with the newest one, which has every earlier field whose removal was not confirmed.
@@ -46,28 +47,40 @@ public final class PublishedFields {
 
     private final String service;
     private final List<PublishedType> types;
+    private final List<ConsumedType> consumed;
 
     /** The uncertain types that this instance has published, until the table is known to show that. */
     private final Set<String> unmarked = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable InstanceDeclarations heartbeats;
 
-    public PublishedFields(String service, List<PublishedType> types) {
+    public PublishedFields(String service, List<PublishedType> types, List<ConsumedType> consumed) {
         this.service = service;
         this.types = List.copyOf(types);
+        this.consumed = List.copyOf(consumed);
+    }
+
+    private boolean isEmpty() {
+        return types.isEmpty() && consumed.isEmpty();
     }
 
     /** Returns why this release must not start. It changes nothing, and also works before the migrations. */
     public List<String> problems(Connection transaction) throws SQLException {
-        if (types.isEmpty() || Sql.select(transaction, EXISTS, row -> true).isEmpty()) {
+        if (isEmpty() || Sql.select(transaction, EXISTS, row -> true).isEmpty()) {
             return List.of();
         }
         List<Recorded> all = Sql.select(transaction, SELECT, Recorded::of, service);
         var problems = new ArrayList<String>();
         for (PublishedType type : types) {
-            List<Recorded> earlier = ofType(type, all);
-            if (isNew(type, earlier) && earlier.stream().anyMatch(Recorded::isPublished)) {
+            List<Recorded> earlier = ofType(type.name(), all);
+            if (isNew(type.text(), earlier) && earlier.stream().anyMatch(Recorded::isPublished)) {
                 type.problem(earlier.getLast().text().lines().toList()).ifPresent(problems::add);
+            }
+        }
+        for (ConsumedType type : consumed) {
+            List<Recorded> earlier = ofType(type.recordedName(), all);
+            if (isNew(type.text(), earlier) && !earlier.isEmpty()) {
+                type.problem(earlier.getLast().text()).ifPresent(problems::add);
             }
         }
         return problems;
@@ -75,7 +88,7 @@ public final class PublishedFields {
 
     /** Makes the start look for {@link #problems} before the service consumes anything. */
     public void checkAtStart(Consumers consumers) {
-        if (!types.isEmpty()) {
+        if (!isEmpty()) {
             consumers.checkFirst(this::problems);
         }
     }
@@ -83,7 +96,7 @@ public final class PublishedFields {
     /** Call it last in a start, so that a release that is refused for any reason records nothing. */
     public void recordStart(MessagePath path, InstanceDeclarations instances, Duration timeout)
             throws SQLException, InterruptedException {
-        if (types.isEmpty()) {
+        if (isEmpty()) {
             return;
         }
         new StartupRetry(timeout, path.stopping).run(() -> Sql.transact(path.resources.database(), this::insertNew));
@@ -97,21 +110,23 @@ public final class PublishedFields {
         Sql.update(transaction, "set transaction isolation level read committed");
         List<Recorded> all = Sql.select(transaction, SELECT, Recorded::of, service);
         for (PublishedType type : types) {
-            List<Recorded> earlier = ofType(type, all);
-            if (isNew(type, earlier)) {
-                Sql.update(
-                        transaction,
-                        INSERT,
-                        type.name(),
-                        earlier.size(),
-                        type.text().getBytes(UTF_8),
-                        service);
-            }
+            List<Recorded> earlier = ofType(type.name(), all);
+            insertIfNew(transaction, type.name(), type.text(), earlier);
             if (type.isCertain() && earlier.stream().noneMatch(Recorded::isPublished)) {
                 Sql.update(transaction, MARK_PUBLISHED, type.name(), service);
             }
         }
+        for (ConsumedType type : consumed) {
+            insertIfNew(transaction, type.recordedName(), type.text(), ofType(type.recordedName(), all));
+        }
         return true;
+    }
+
+    private void insertIfNew(Connection transaction, String type, String text, List<Recorded> earlier)
+            throws SQLException {
+        if (isNew(text, earlier)) {
+            Sql.update(transaction, INSERT, type, earlier.size(), text.getBytes(UTF_8), service);
+        }
     }
 
     /** Notes the first event of a class, which proves that the service publishes it. Never blocks. */
@@ -141,11 +156,11 @@ public final class PublishedFields {
         }
     }
 
-    private static List<Recorded> ofType(PublishedType type, List<Recorded> all) {
-        return all.stream().filter(it -> it.type().equals(type.name())).toList();
+    private static List<Recorded> ofType(String type, List<Recorded> all) {
+        return all.stream().filter(it -> it.type().equals(type)).toList();
     }
 
-    private static boolean isNew(PublishedType type, List<Recorded> earlier) {
-        return earlier.stream().map(Recorded::text).noneMatch(type.text()::equals);
+    private static boolean isNew(String text, List<Recorded> earlier) {
+        return earlier.stream().map(Recorded::text).noneMatch(text::equals);
     }
 }
