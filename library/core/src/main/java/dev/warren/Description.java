@@ -13,6 +13,7 @@ import dev.warren.internal.declarations.EventWriter;
 import dev.warren.internal.declarations.Events;
 import dev.warren.internal.declarations.ReservedQueues;
 import dev.warren.internal.declarations.SagaCatalog;
+import dev.warren.internal.events.ErasedTenants;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.handlers.HandlerDefinition;
 import dev.warren.internal.handlers.Invocation;
@@ -383,8 +384,9 @@ final class Description {
                 var subjects = new HashMap<UUID, Instant>();
                 subjects.put(events.definition(call.event().getClass()).subjectId(call.event()), publishedAt);
                 privacy.scope().aliases(call.event()).forEach(it -> subjects.put(it, publishedAt));
+                String tenant = ErasedTenants.of(call.message().headers());
                 new Erasures(privacy)
-                        .erasePublished(schema.on(Objects.requireNonNull(call.transaction())), subjects, now);
+                        .erasePublished(schema.on(Objects.requireNonNull(call.transaction())), subjects, tenant, now);
             }
         };
         return new HandlerDefinition(

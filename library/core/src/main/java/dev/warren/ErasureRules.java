@@ -51,12 +51,21 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         var holders = Stream.concat(
                 events().filter(this::isListed).<Class<?>>map(EventDefinition::type),
                 service.sagas.types.values().stream());
+        Set<String> deciders = service.sagas.types.keySet().stream()
+                .filter(it -> !service.sagas.models.containsKey(it))
+                .map(it -> Programs.handlerName(it))
+                .collect(Collectors.toSet());
+        Set<String> published = events().filter(it -> service.published.contains(it.type()))
+                .map(it -> Versions.unversioned(it.name()))
+                .collect(Collectors.toSet());
         return new ErasureScope(
                 types,
                 unlisted,
                 sagas,
                 namingPerson(),
                 sagaEvents(),
+                deciders,
+                published,
                 reach,
                 service.codec,
                 service.events(),
@@ -136,7 +145,7 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         return !value.isPrimitive() && !Number.class.isAssignableFrom(value);
     }
 
-    /** Such a field may name the person in the person's own event, or in one that is owed to somebody else. */
+    /** Such a field may name the person in the person's own event, or in one that is owed to another person. */
     private void requireNoOtherUuids() {
         var fields = new TreeSet<String>();
         var classes = new TreeSet<String>();
@@ -151,7 +160,7 @@ record ErasureRules(Description service, EventDefinition erasing, List<Class<?>>
         }
         if (!fields.isEmpty()) {
             throw new IllegalArgumentException(
-                    ("An erasure cannot tell whose event it is if a class has a UUID besides its subject, as in %s. Write"
+                    ("The owner of an event is ambiguous for an erasure if a class has a UUID besides its subject, as in %s. Write"
                                     + " erasesSubjectOn(%s.class, %s), and keep only the events that must be deleted"
                                     + " wherever they have the person's UUID. The others are never deleted. If there"
                                     + " are none, write erasesSubjectOn(%2$s.class, %2$s.class)")

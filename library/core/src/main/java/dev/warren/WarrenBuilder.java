@@ -445,7 +445,7 @@ public final class WarrenBuilder {
      * {@link #erasesSubjectOn(Class, Class...)} then.
      *
      * <p>The commands, replies and compensations of a saga with steps are never dropped. Their dead letters stay, with
-     * a warning, until they are resolved and their retention ends. A decider gets every event.
+     * a remark in their reason, until they are resolved and their retention ends. A decider gets every event.
      *
      * <p>The service must publish the event, or have a transactional handler, a saga or a decider for it. The
      * transaction searches the 200 oldest dead letters. The others follow in the background, also after a restart, and
@@ -469,7 +469,8 @@ public final class WarrenBuilder {
      * erases the listed events and sagas whose subject or key it is. Both erase the sagas that use {@code erasedWith}.
      *
      * <p>A {@code String} needs the list even if it holds a UUID, and so does a subject that a function computes. The
-     * classes may hold the id as different types, such as a number, its text, or a class with one field.
+     * classes may hold the id as different types, such as a number, its text, or a class with one field. If the id is
+     * not a UUID, an erasing event with the header {@code tenant} spares the events of other tenants.
      *
      * <p>A login or an address can get a new owner. For such a text, Warren therefore keeps the dead letter of an event
      * that is published after the erasure, until the next erasure. That includes what active sagas and waiting events

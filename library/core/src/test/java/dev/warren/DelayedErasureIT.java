@@ -183,12 +183,12 @@ class DelayedErasureIT {
         var erasures = new Erasures(new Privacy(Optional.of("workshop.apprentice-erased.v1"), Set.of()));
         var erasure = Map.of(ANN, Instant.now().plusSeconds(30));
         UUID cleanUp = warren.transact(it -> {
-            erasures.erasePublished(it, erasure, Instant.now());
+            erasures.erasePublished(it, erasure, "", Instant.now());
             return warren.publishAt(LATER, it, new Reminded(ANN));
         });
 
         warren.transact(it -> {
-            erasures.erasePublished(it, erasure, Instant.now());
+            erasures.erasePublished(it, erasure, "", Instant.now());
             return true;
         });
 

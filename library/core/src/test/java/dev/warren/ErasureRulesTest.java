@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.events.CommandKeys;
+import dev.warren.internal.events.Erasures;
+import dev.warren.internal.events.StoredMessage;
 import dev.warren.internal.events.Subjects;
 import dev.warren.internal.publish.WireProperties;
 import dev.warren.internal.support.Privacy;
@@ -205,6 +208,22 @@ class ErasureRulesTest {
 
         assertThat(scope().includesMessage(ANN, "library.reviewed.v1", WireProperties.write(envelope), body))
                 .isTrue();
+    }
+
+    @Test
+    void an_event_from_the_handler_of_a_command_is_spared_in_the_service_that_owes_the_reply() {
+        library.erasesSubjectOn(ReaderLeft.class, ReaderMoved.class);
+
+        assertThat(isForSaga("loan library.book-lost")).isTrue();
+        assertThat(isForSaga("loan post.delivered")).isFalse();
+    }
+
+    private boolean isForSaga(String awaited) {
+        var properties = new BasicProperties.Builder()
+                .headers(Map.of(CommandKeys.OF_CAUSE, ANN.toString(), CommandKeys.REPLIES_OF_CAUSE, awaited))
+                .build();
+        return new Erasures(library.contract().privacy())
+                .isForSaga("log", "library.reader-moved.v2", new StoredMessage(properties, new byte[0]));
     }
 
     private boolean erasesAnn(String type, UUID member, Object text) {

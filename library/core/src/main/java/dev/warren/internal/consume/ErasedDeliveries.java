@@ -3,6 +3,7 @@ package dev.warren.internal.consume;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.amqp.Headers;
+import dev.warren.internal.events.CauseTimes;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.ReceivedEvent;
 import dev.warren.internal.publish.WireProperties;
@@ -50,17 +51,8 @@ public record ErasedDeliveries(Privacy privacy) {
         Instant published = publishedBy(event);
         Instant failed = firstFailedAt(properties);
         Instant sent = failed.isBefore(published) ? failed : published;
-        Instant caused = causedAt(properties);
+        Instant caused = CauseTimes.latest(properties);
         return caused.isAfter(sent) ? caused : sent;
-    }
-
-    private static Instant causedAt(BasicProperties properties) {
-        String cause = Headers.text(properties, "cloudEvents:causationid");
-        if (cause == null || !Predecessors.isId(cause)) {
-            return Instant.MIN;
-        }
-        UUID id = UUID.fromString(cause);
-        return id.version() == 7 ? timeOf(id) : Instant.MIN;
     }
 
     private static Instant timeOf(UUID id) {

@@ -100,17 +100,23 @@ public final class DeadLetterStore {
             boolean mayBeRepeat,
             Instant now)
             throws SQLException {
-        DeadLetter letter = toLetter(transaction, Erasures.searchable(delivery), now);
+        Delivery searchable = Erasures.searchable(delivery);
+        DeadLetter letter = toLetter(transaction, searchable, "", now);
         byte[] properties = WireProperties.write(letter.properties());
-        if (!erasures.mustForget(transaction, letter.messageId(), letter.type(), properties, letter.body(), now)) {
+        Erasures.Fate fate =
+                erasures.fate(transaction, letter.messageId(), letter.type(), properties, letter.body(), now);
+        if (fate == Erasures.Fate.STORED) {
             rows.store(transaction, letter, mayBeRepeat);
+        } else if (fate == Erasures.Fate.SPARED) {
+            rows.store(transaction, toLetter(transaction, searchable, Erasures.SPARED_REASON, now), mayBeRepeat);
         } else if (ErasedEvents.isOrdered(properties)) {
             ErasedEvents.finish(transaction, letter.handler(), letter.messageId(), now);
         }
     }
 
     /** A publisher may have written anything into the headers, so what is missing or invalid is replaced. */
-    private static DeadLetter toLetter(Connection transaction, Delivery delivery, Instant now) throws SQLException {
+    private static DeadLetter toLetter(Connection transaction, Delivery delivery, String remark, Instant now)
+            throws SQLException {
         BasicProperties properties = delivery.properties();
         var headers = Headers.of(properties);
         Instant last = time(headers.get(FailedMessages.LAST_FAILED_AT), now);
@@ -122,7 +128,7 @@ public final class DeadLetterStore {
                 Generators.timeBasedEpochGenerator().generate(),
                 StorableText.of(transaction, text(properties.getMessageId(), "none")),
                 properties.getType() == null ? null : StorableText.of(transaction, text(properties.getType(), "")),
-                StorableText.of(transaction, MessageSize.shortened(reason)),
+                StorableText.of(transaction, MessageSize.shortened(reason) + remark),
                 StorableText.of(transaction, MessageSize.shortened(handler)),
                 Math.max(1, FailedMessages.attempts(headers)),
                 time(headers.get(FailedMessages.FIRST_FAILED_AT), last),

@@ -114,7 +114,10 @@ record BatchTransaction<K extends Comparable<K>, S, I, F>(
             states.record(transaction, fold.occurrences);
         }
         database.outbox().insert(transaction, fold.out, now);
-        new Erasures(service.contract().privacy()).erasePublished(transaction, fold.erased, now);
+        for (var tenant : fold.erased.entrySet()) {
+            new Erasures(service.contract().privacy())
+                    .erasePublished(transaction, tenant.getValue(), tenant.getKey(), now);
+        }
         FailPoint.BEFORE_COMMIT.reached();
         if (fold.hasDeadlines()) {
             FailPoint.BEFORE_DEADLINE_COMMIT.reached();

@@ -1,11 +1,14 @@
 package dev.warren.internal.decider;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.consume.IncomingEvent;
 import dev.warren.internal.consume.Outcome;
 import dev.warren.internal.decider.EffectRunner.Asked;
+import dev.warren.internal.events.CauseTimes;
 import dev.warren.internal.events.CommandKeys;
 import dev.warren.internal.events.Correlation;
+import dev.warren.internal.events.ErasedTenants;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.EventScope;
 import dev.warren.internal.events.Message;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -94,8 +98,8 @@ final class Fold<K extends Comparable<K>, S, I, F> {
     final List<Asked<F>> effects = new ArrayList<>();
     final List<Result<I, S>> outcomes = new ArrayList<>();
     final List<Occurrence<K>> occurrences = new ArrayList<>();
-    /** Whose personal data ends with the published and consumed events. */
-    final Map<UUID, Instant> erased = new HashMap<>();
+    /** Whose personal data ends with the published and consumed events, by tenant. */
+    final Map<String, Map<UUID, Instant>> erased = new TreeMap<>();
 
     /** The inbox ids of the events that an erasure has overtaken. They count as handled, without a decision. */
     final Set<UUID> overtaken = new HashSet<>();
@@ -206,7 +210,8 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     published.at(),
                     now,
                     trace.getTraceId()));
-            messages.erasedIds(type, published.event()).forEach(it -> erased.put(it, now));
+            messages.erasedIds(type, published.event())
+                    .forEach(it -> erasedBy(message.properties()).put(it, now));
         }
         states.put(key, decided.state());
         steps.put(key, trace);
@@ -222,6 +227,7 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                 messages.writeInScope(scope, published, causation(item), item.trace()),
                 item.delivered().orElse(null));
         plain = CommandKeys.inherit(plain, item.delivered().orElse(null));
+        plain = CauseTimes.inherit(plain, item.delivered().orElse(null));
         var written = state instanceof Envelopes it ? it.address(published.sequence(), plain) : plain;
         var message = item.replay()
                 .map(run -> written.with(Replays.marked(written.properties(), run)))
@@ -248,11 +254,15 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     now,
                     trace));
             messages.erasedIds(received.type(), received.event())
-                    .forEach(it -> erased.merge(
+                    .forEach(it -> erasedBy(event.incoming().delivery().properties()).merge(
                             it,
                             Objects.requireNonNullElse(received.at(), Instant.EPOCH),
                             BinaryOperator.maxBy(Instant::compareTo)));
         }
+    }
+
+    private Map<UUID, Instant> erasedBy(BasicProperties erasingEvent) {
+        return erased.computeIfAbsent(ErasedTenants.of(erasingEvent), _ -> new HashMap<>());
     }
 
     private void failed(BatchInput<I, S> item, RuntimeException failure) {

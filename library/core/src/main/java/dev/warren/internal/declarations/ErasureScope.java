@@ -27,13 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a person's events and sagas from those that share the id or only mention it, such as customer 42 from order 42.
+ * Distinguishes a person's events and sagas from those that share the id or only mention it, such as customer 42 from order 42.
  *
  * @param types the listed events, without their versions
  * @param unlisted the service's other events, without their versions; empty if there is no list
  * @param sagas those whose key is a person
  * @param namingPerson the sagas that use {@code erasedWith}
  * @param sagaEvents by the name of each saga's handler
+ * @param deciders the names of the handlers of the sagas without steps
+ * @param published the events that the service publishes, without their versions
  */
 public record ErasureScope(
         Set<String> types,
@@ -41,6 +43,8 @@ public record ErasureScope(
         Set<String> sagas,
         Map<String, SagaModel<?>> namingPerson,
         Map<String, SagaEvents> sagaEvents,
+        Set<String> deciders,
+        Set<String> published,
         Reach reach,
         CheckedCodec codec,
         Events events,
@@ -142,7 +146,7 @@ public record ErasureScope(
         if (isSubject || (subjects.isEmpty() && message.idsInData().equals(Set.of(person)))) {
             return true;
         }
-        warnOfKept(type, message, "it may be about somebody else");
+        warnOfKept(type, message, "it may be about another person");
         return false;
     }
 
@@ -159,6 +163,16 @@ public record ErasureScope(
     public boolean continuesSaga(String handler, String type) {
         SagaEvents saga = sagaEvents.get(handler);
         return saga != null && saga.continuing().contains(type);
+    }
+
+    @Override
+    public boolean isDecider(String handler) {
+        return deciders.contains(handler);
+    }
+
+    @Override
+    public boolean publishes(String event) {
+        return published.contains(event);
     }
 
     @Override
@@ -218,7 +232,7 @@ public record ErasureScope(
     }
 
     /**
-     * An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data can tell. If
+     * An instance from before the saga used {@code erasedWith} has its key as its subject, so only its data decides. If
      * that is unreadable, the id counts, as it does in an unreadable message.
      */
     private <T> boolean names(SagaModel<T> saga, String data, UUID person) {

@@ -1,6 +1,7 @@
 package dev.warren.internal.events;
 
 import dev.warren.internal.connections.TransactionLease;
+import dev.warren.internal.events.Erasures.Fate;
 import dev.warren.internal.support.Privacy;
 import dev.warren.internal.support.Versions;
 import dev.warren.messaging.database.Row;
@@ -10,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -69,8 +71,20 @@ public record ErasedLetters(Privacy privacy) {
         select id, subject, published_at, position from /*warren.*/warren_erasures
         where erased_by between ? and ? order by erased_by, id""";
 
-    /** @param isErased false if it must stay, and only its failure names the person */
-    private record Letter(UUID id, String handler, String messageId, boolean isOrdered, boolean isErased) {}
+    private static final String EXPLAIN = """
+        update /*warren.*/dead_letters set reason = reason || ?::text where id = ? and strpos(reason, ?::text) = 0""";
+
+    private static final String IS_REACHED =
+            "select subject from /*warren.*/erased_subjects where subject = any(?) and erased_at >= ?";
+
+    /** @param isNamed whether its failure names the person */
+    private record Letter(
+            UUID id, String handler, String messageId, String tenant, boolean isOrdered, Fate fate, boolean isNamed) {
+
+        boolean isErased() {
+            return fate == Fate.ERASED;
+        }
+    }
 
     private record Search(long id, UUID subject, Instant publishedAt, UUID position) {}
 
@@ -154,7 +168,7 @@ public record ErasedLetters(Privacy privacy) {
             throws SQLException {
         byte[] lower = search.subject().toString().getBytes(StandardCharsets.UTF_8);
         byte[] upper = search.subject().toString().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
-        return Sql.selectBytes(
+        List<Letter> found = Sql.selectBytes(
                         transaction,
                         LETTERS.formatted(table),
                         ROWS_AT_ONCE,
@@ -170,6 +184,23 @@ public record ErasedLetters(Privacy privacy) {
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
+        var spared = new HashSet<String>();
+        for (String tenant : found.stream().map(Letter::tenant).distinct().toList()) {
+            if (!reaches(transaction, search, tenant)) {
+                spared.add(tenant);
+            }
+        }
+        return found.stream().filter(it -> !spared.contains(it.tenant())).toList();
+    }
+
+    /** A postponed search does not store its tenant, but the keys of its erasure show it. */
+    private static boolean reaches(Connection transaction, Search search, String tenant) throws SQLException {
+        if (!ErasedTenants.isLimited(search.subject(), tenant)) {
+            return true;
+        }
+        Sql.Values keys = Sql.ids(ErasedTenants.keysOfMessage(search.subject(), tenant));
+        return !Sql.select(transaction, IS_REACHED, row -> row.id("subject"), keys, search.publishedAt())
+                .isEmpty();
     }
 
     private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
@@ -184,8 +215,11 @@ public record ErasedLetters(Privacy privacy) {
         for (Letter letter : find(transaction, "/*warren.*/dead_letters", search, first, last)) {
             if (letter.isErased()) {
                 letters.add(letter);
-            } else {
+            } else if (letter.isNamed()) {
                 ErasedFailures.clear(transaction, letter.id(), search.subject());
+            }
+            if (letter.fate() == Fate.SPARED) {
+                Sql.update(transaction, EXPLAIN, Erasures.SPARED_REASON, letter.id(), Erasures.SPARED_REASON);
             }
         }
         if (!letters.isEmpty()) {
@@ -210,12 +244,18 @@ public record ErasedLetters(Privacy privacy) {
         String type = row.text("type");
         String messageId = row.text("message_id");
         var erasures = new Erasures(privacy);
-        boolean isErased = erasures.finds(search.subject(), search.publishedAt(), type, properties, body)
-                && !(row.flag("is_open") && erasures.sparesDeadLetter(messageId, type, properties, body));
-        if (!isErased && ErasedFailures.naming(search.subject(), properties).isEmpty()) {
+        Fate fate = Fate.STORED;
+        if (erasures.finds(search.subject(), search.publishedAt(), type, properties, body)) {
+            boolean isSpared = row.flag("is_open") && erasures.sparesDeadLetter(messageId, type, properties, body);
+            fate = isSpared ? Fate.SPARED : Fate.ERASED;
+        }
+        boolean isNamed = fate != Fate.ERASED
+                && !ErasedFailures.naming(search.subject(), properties).isEmpty();
+        if (fate == Fate.STORED && !isNamed) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Letter(row.id("id"), row.text("handler"), messageId, ErasedEvents.isOrdered(properties), isErased));
+        String tenant = ErasedTenants.of(StoredMessage.of(properties, body).properties());
+        boolean isOrdered = ErasedEvents.isOrdered(properties);
+        return Optional.of(new Letter(row.id("id"), row.text("handler"), messageId, tenant, isOrdered, fate, isNamed));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Deletes the delayed and held events of an erased person. Stateless; the caller owns the transaction. */
-record ErasedWaitingEvents(Erasures erasures) {
+record ErasedWaitingEvents(Erasures erasures, String tenant) {
 
     private static final int ROWS_AT_ONCE = 16;
 
@@ -81,6 +81,10 @@ record ErasedWaitingEvents(Erasures erasures) {
         byte[] stored = row.bytes("properties");
         var message = StoredMessage.of(stored, row.bytes("body"));
         String type = String.valueOf(message.properties().getType());
+        String owner = ErasedTenants.of(message.properties());
+        if (ErasedTenants.isLimited(person, tenant) && !owner.isEmpty() && !owner.equals(tenant)) {
+            return Optional.empty();
+        }
         Privacy privacy = erasures.privacy();
         return !privacy.isImpersonal(type)
                         && !privacy.endsWith(type)

@@ -1,5 +1,7 @@
 package dev.warren.internal.events;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.uuid.Generators;
 import dev.warren.internal.amqp.Delivery;
 import dev.warren.internal.codec.Encodings;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,15 +62,35 @@ public record Erasures(Privacy privacy) {
             insert into /*warren.*/dead_letter_audit (dead_letter_id, message_id, action, by_whom, at)
             values (?, ?, 'ERASED', ?, ?)""";
 
-    private record Cutoff(UUID person, Instant erasedAt, Instant dropsBefore) {}
+    /** Ends the reason of a dead letter that is {@link Fate#SPARED}. */
+    public static final String SPARED_REASON = " (This message is about an erased person, but a saga may depend on it."
+            + " Redrive it, or discard it if the saga has ended)";
+
+    /** What becomes of a new dead letter. */
+    public enum Fate {
+        STORED,
+        /** It is about an erased person, but is stored because a saga may depend on it. */
+        SPARED,
+        ERASED
+    }
+
+    private record Cutoff(UUID key, Instant erasedAt, Instant dropsBefore) {}
 
     /** From now on nothing that may hold personal data of the subjects is kept. */
     public void erase(Connection transaction, Collection<UUID> subjects, Instant now) throws SQLException {
-        erasePublished(transaction, subjects.stream().distinct().collect(Collectors.toMap(it -> it, it -> now)), now);
+        erase(transaction, subjects, "", now);
+    }
+
+    /** @param tenant as {@link ErasedTenants} reads it from the erasing event */
+    public void erase(Connection transaction, Collection<UUID> subjects, String tenant, Instant now)
+            throws SQLException {
+        Map<UUID, Instant> times = subjects.stream().distinct().collect(Collectors.toMap(it -> it, it -> now));
+        erasePublished(transaction, times, tenant, now);
     }
 
     /** @param subjects each with the time at which its erasure was published, or the epoch if that is unknown */
-    public void erasePublished(Connection transaction, Map<UUID, Instant> subjects, Instant now) throws SQLException {
+    public void erasePublished(Connection transaction, Map<UUID, Instant> subjects, String tenant, Instant now)
+            throws SQLException {
         if (subjects.isEmpty()) {
             return;
         }
@@ -79,9 +102,14 @@ public record Erasures(Privacy privacy) {
             Instant publishedAt = hasTime ? stated : now;
             // A clean-up that this service publishes next has its own clock's time, in whole milliseconds.
             Instant cutoff = (publishedAt.isBefore(now) ? publishedAt : now).truncatedTo(ChronoUnit.MILLIS);
+            List<UUID> keys = ErasedTenants.keysOfErasure(subject.getKey(), tenant);
+            boolean isNew = Sql.update(transaction, REMEMBER, keys.getFirst(), publishedAt, cutoff, hasTime) > 0;
+            for (UUID key : keys.subList(1, keys.size())) {
+                Sql.update(transaction, REMEMBER, key, publishedAt, cutoff, hasTime);
+            }
             // A service can publish an erasure and handle it several times. What it published since then must stay.
-            if (Sql.update(transaction, REMEMBER, subject.getKey(), publishedAt, cutoff, hasTime) > 0) {
-                new ErasedWaitingEvents(this).erase(transaction, subject.getKey(), publishedAt, now);
+            if (isNew) {
+                new ErasedWaitingEvents(this, tenant).erase(transaction, subject.getKey(), publishedAt, now);
             }
             new ErasedLetters(privacy).begin(transaction, subject.getKey(), publishedAt, now);
         }
@@ -127,10 +155,16 @@ public record Erasures(Privacy privacy) {
         if (isForSaga(type, message)) {
             return false;
         }
-        Set<UUID> persons = persons(type, properties, body);
-        if (ApplicationHeaders.of(message.properties()).keySet().stream().anyMatch(ApplicationHeaders::mayBeTenant)) {
-            // Member 42 of one tenant is not member 42 of another.
-            persons.removeIf(Subjects::isDerived);
+        Map<String, String> headers = ApplicationHeaders.of(message.properties());
+        String tenant = ErasedTenants.of(headers);
+        Map<UUID, UUID> persons = byKey(persons(type, properties, body), tenant);
+        if (!tenant.isEmpty()) {
+            // Earlier releases have stored the erasure of one tenant's member without the tenant.
+            persons.entrySet()
+                    .removeIf(it ->
+                            Subjects.isDerived(it.getValue()) && it.getKey().equals(it.getValue()));
+        } else if (headers.keySet().stream().anyMatch(ApplicationHeaders::mayBeTenant)) {
+            persons.values().removeIf(Subjects::isDerived);
         }
         if (persons.isEmpty()) {
             return false;
@@ -139,19 +173,31 @@ public record Erasures(Privacy privacy) {
                 transaction,
                 CUTOFFS,
                 row -> new Cutoff(row.id("subject"), row.time("erased_at"), row.time("drops_before")),
-                Sql.ids(persons));
+                Sql.ids(persons.keySet()));
         return cutoffs.stream()
                 .anyMatch(it -> publishedAt.isBefore(it.dropsBefore())
-                        && covers(it.person(), it.erasedAt(), type, properties, body));
+                        && covers(requireNonNull(persons.get(it.key())), it.erasedAt(), type, properties, body));
+    }
+
+    /** Returns the persons of a message by the keys of the erasures that would reach it. */
+    private static Map<UUID, UUID> byKey(Set<UUID> persons, String tenant) {
+        var byKey = new HashMap<UUID, UUID>();
+        for (UUID person : persons) {
+            ErasedTenants.keysOfMessage(person, tenant).forEach(key -> byKey.put(key, person));
+        }
+        return byKey;
     }
 
     /**
      * Returns whether a saga may depend on a message. The saga may run in another service, and a compensation is still
-     * owed after its saga has ended, so the state of the instance cannot decide that.
+     * owed after its saga has ended, so the state of the instance cannot decide that. A decider does not declare its
+     * replies, so any event with a cause may be one. A participant may reply from the handler of an event of its own.
      */
     public boolean isForSaga(String handler, @Nullable String type, StoredMessage message) {
         return message.isCommandOrReply(type)
-                || (type != null && privacy.scope().continuesSaga(handler, type));
+                || (type != null && privacy.scope().continuesSaga(handler, type))
+                || (privacy.scope().isDecider(handler) && message.hasCause())
+                || message.repliesStillOwed().stream().anyMatch(privacy.scope()::publishes);
     }
 
     boolean isForSaga(@Nullable String type, StoredMessage message) {
@@ -197,12 +243,12 @@ public record Erasures(Privacy privacy) {
     }
 
     /**
-     * Returns whether a message must not be kept, and records that in an audit row. Call it only while erasures are
+     * Decides whether a dead letter is kept, and writes an audit row if it is not. Call it only while erasures are
      * {@linkplain #holdOff held off}.
      *
      * @param properties in AMQP's encoding
      */
-    public boolean mustForget(
+    public Fate fate(
             Connection transaction,
             String messageId,
             @Nullable String type,
@@ -211,17 +257,20 @@ public record Erasures(Privacy privacy) {
             Instant now)
             throws SQLException {
         if (privacy.erasedBy().isEmpty() || type != null && privacy.isImpersonal(type)) {
-            return false;
+            return Fate.STORED;
         }
-        if (times(transaction, persons(type, properties, body)).entrySet().stream()
-                .noneMatch(it -> covers(it.getKey(), it.getValue(), type, properties, body))) {
-            return false;
+        String tenant = ErasedTenants.of(StoredMessage.of(properties, body).properties());
+        Map<UUID, UUID> persons = byKey(persons(type, properties, body), tenant);
+        if (times(transaction, persons.keySet()).entrySet().stream()
+                .noneMatch(
+                        it -> covers(requireNonNull(persons.get(it.getKey())), it.getValue(), type, properties, body))) {
+            return Fate.STORED;
         }
         if (sparesDeadLetter(messageId, type, properties, body)) {
-            return false;
+            return Fate.SPARED;
         }
         audit(transaction, messageId, now);
-        return true;
+        return Fate.ERASED;
     }
 
     /** Records the erasure of a message that is no dead letter. */

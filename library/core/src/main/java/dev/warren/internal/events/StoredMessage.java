@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the ids in a message for an erasure. The message may be damaged, so no method throws. */
@@ -102,6 +104,29 @@ public record StoredMessage(BasicProperties properties, byte[] body) {
         return type == null
                 || awaited == null
                 || List.of(awaited.split(" ", -1)).contains(Versions.unversioned(type));
+    }
+
+    boolean hasCause() {
+        return Headers.of(properties).containsKey(ReceivedEvents.PREFIX + "causationid");
+    }
+
+    /**
+     * For an event from the handler of a saga's command, returns the replies that the command awaits. A delayed event
+     * has none, because it cannot be distinguished from a reminder.
+     */
+    List<String> repliesStillOwed() {
+        String awaited = Headers.text(properties, CommandKeys.REPLIES_OF_CAUSE);
+        // The first word is the saga's name.
+        return awaited == null || isDelayed()
+                ? List.of()
+                : Stream.of(awaited.split(" ", -1)).skip(1).toList();
+    }
+
+    /** Its id has the time of its publication, and its timestamp is when it is due. */
+    private boolean isDelayed() {
+        Instant published = CauseTimes.timeOf(properties.getMessageId());
+        return properties.getTimestamp() != null
+                && properties.getTimestamp().toInstant().isAfter(published);
     }
 
     /** Returns the name of the handler to which this copy is addressed, or an empty text. */

@@ -7,8 +7,10 @@ import dev.warren.internal.amqp.MessageSize;
 import dev.warren.internal.codec.Contract;
 import dev.warren.internal.connections.TransactionLease;
 import dev.warren.internal.events.ApplicationHeaders;
+import dev.warren.internal.events.CauseTimes;
 import dev.warren.internal.events.CommandKeys;
 import dev.warren.internal.events.Correlation;
+import dev.warren.internal.events.ErasedTenants;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.EventScope;
@@ -157,7 +159,8 @@ public final class Publisher {
         var erased = messages.erasedIds(message.properties().getType(), event.event());
         if (!erased.isEmpty()) {
             TransactionLease.begin(transaction);
-            new Erasures(contract.privacy()).erase(schema.on(transaction), erased, event.at());
+            String tenant = ErasedTenants.of(message.properties());
+            new Erasures(contract.privacy()).erase(schema.on(transaction), erased, tenant, event.at());
         }
     }
 
@@ -232,7 +235,7 @@ public final class Publisher {
 
     private static Message correlated(Message message, @Nullable Causation cause) {
         var handled = cause == null ? null : cause.delivery();
-        return CommandKeys.inherit(Correlation.inherit(message, handled), handled);
+        return CauseTimes.inherit(CommandKeys.inherit(Correlation.inherit(message, handled), handled), handled);
     }
 
     private static SpanContext trace(@Nullable Causation cause) {

@@ -1,6 +1,7 @@
 package dev.warren.internal.recovery;
 
 import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.events.ErasedTenants;
 import dev.warren.internal.events.Erasures;
 import dev.warren.internal.events.StoredMessage;
 import dev.warren.internal.publish.WireProperties;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Recognizes the events about erased persons. A restore undoes erasures too, so those in the journal count. */
 final class ErasedPersons {
@@ -33,15 +35,24 @@ final class ErasedPersons {
     void readAhead(Delivery entry) {
         if (privacy.endsWith(entry.envelope().getRoutingKey())) {
             Instant time = Objects.requireNonNullElse(Candidate.statedTime(entry), Instant.MAX);
-            Candidate.subject(entry)
-                    .ifPresent(it -> inJournal.merge(it, time, BinaryOperator.maxBy(Instant::compareTo)));
+            String tenant = ErasedTenants.of(entry.properties());
+            Candidate.subject(entry).stream()
+                    .flatMap(it -> ErasedTenants.keysOfErasure(it, tenant).stream())
+                    .forEach(it -> inJournal.merge(it, time, BinaryOperator.maxBy(Instant::compareTo)));
         }
     }
 
     /** Call it for each batch, before {@link #covers}. */
     void read(KnownEvents known, List<Candidate> events) throws SQLException {
         inDatabase =
-                known.erased(events.stream().flatMap(it -> person(it).stream()).toList());
+                known.erased(events.stream().flatMap(it -> keys(it).stream()).toList());
+    }
+
+    private List<UUID> keys(Candidate event) {
+        return person(event)
+                .map(it -> ErasedTenants.keysOfMessage(
+                        it, ErasedTenants.of(event.entry().properties())))
+                .orElse(List.of());
     }
 
     boolean covers(Candidate event) {
@@ -57,7 +68,10 @@ final class ErasedPersons {
 
     private boolean isErased(Candidate event, Map<UUID, Instant> erasures) {
         UUID person = person(event).orElse(null);
-        Instant time = person == null ? null : erasures.get(person);
+        Instant time = keys(event).stream()
+                .flatMap(it -> Stream.ofNullable(erasures.get(it)))
+                .max(Instant::compareTo)
+                .orElse(null);
         return person != null
                 && time != null
                 && new Erasures(privacy)

@@ -61,6 +61,16 @@ public record Privacy(Optional<String> erasedBy, Set<String> impersonal, Scope s
             return false;
         }
 
+        /** Returns whether the handler is a saga that is written as a decider. */
+        default boolean isDecider(String handler) {
+            return false;
+        }
+
+        /** Returns whether the service publishes an event, which is named without its version. */
+        default boolean publishes(String event) {
+            return false;
+        }
+
         /** Returns whether the handler is a saga that this type can only start. */
         default boolean startsSaga(String handler, String type) {
             return false;

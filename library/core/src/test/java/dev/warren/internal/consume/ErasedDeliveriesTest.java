@@ -3,6 +3,9 @@ package dev.warren.internal.consume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.internal.amqp.Delivery;
+import dev.warren.internal.events.CauseTimes;
+import dev.warren.internal.events.Message;
 import dev.warren.internal.events.ReceivedEvent;
 import java.time.Instant;
 import java.util.Map;
@@ -30,6 +33,24 @@ class ErasedDeliveriesTest {
     @Test
     void a_clean_up_is_not_older_than_its_erasure_if_the_clock_of_its_publisher_is_behind() {
         assertThat(sentBy(idAt(ERASED).toString())).isEqualTo(ERASED);
+    }
+
+    @Test
+    void the_time_of_an_erasure_is_passed_on_while_the_clocks_are_behind() {
+        var first = new BasicProperties.Builder()
+                .headers(Map.of("cloudEvents:causationid", idAt(ERASED).toString()))
+                .build();
+        UUID id = idAt(BEHIND);
+        var second = new BasicProperties.Builder()
+                .messageId(id.toString())
+                .headers(Map.of("cloudEvents:specversion", "1.0", "cloudEvents:id", id.toString()))
+                .build();
+
+        Message sent = CauseTimes.inherit(
+                new Message(id, "events", "shop.clean-up.v1", second, new byte[0]),
+                Delivery.stored(first, new byte[0]));
+
+        assertThat(CauseTimes.latest(sent.properties())).isEqualTo(ERASED);
     }
 
     @Test

@@ -70,6 +70,31 @@ class ErasuresIT {
         erase(ada);
 
         assertThat(tables.texts("select message_id from dead_letters")).containsExactly("parked");
+        assertThat(tables.texts("select reason from dead_letters")).containsExactly("bad" + Erasures.SPARED_REASON);
+    }
+
+    @Test
+    void the_erasure_of_a_number_reaches_only_its_tenant() throws SQLException {
+        UUID member = Subjects.id(42);
+        letter("north", "person.v1", Map.of("tenant", "north"), "north " + member);
+        letter("south", "person.v1", Map.of("tenant", "south"), "south " + member);
+        letter("none", "person.v1", "", "none " + member);
+
+        try (Connection transaction = tables.database.getConnection()) {
+            erasures.erase(transaction, List.of(member), "north", NOW);
+
+            assertThat(tables.texts("select message_id from dead_letters")).containsExactly("south");
+            byte[] body = bytes(member.toString());
+            for (String tenant : List.of("north", "south")) {
+                byte[] properties = WireProperties.write(new BasicProperties.Builder()
+                        .headers(Map.of("X-Tenant-Id", tenant))
+                        .build());
+                assertThat(erasures.hasOvertaken(transaction, NOW.minusSeconds(1), "person.v1", properties, body))
+                        .isEqualTo(tenant.equals("north"));
+                assertThat(erasures.fate(transaction, "late", "person.v1", properties, body, NOW))
+                        .isEqualTo(tenant.equals("north") ? Erasures.Fate.ERASED : Erasures.Fate.STORED);
+            }
+        }
     }
 
     @Test
@@ -126,8 +151,8 @@ class ErasuresIT {
     @Test
     void a_second_handler_of_an_erasure_without_a_time_keeps_the_clean_up_of_the_first() throws SQLException {
         try (Connection transaction = tables.database.getConnection()) {
-            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), NOW);
-            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), NOW.plusSeconds(2));
+            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), "", NOW);
+            erasures.erasePublished(transaction, Map.of(ada, Instant.EPOCH), "", NOW.plusSeconds(2));
 
             byte[] body = bytes("name of " + ada);
             assertThat(erasures.hasOvertaken(transaction, NOW.minusSeconds(1), "person.v1", new byte[0], body))
@@ -169,7 +194,7 @@ class ErasuresIT {
 
     private boolean mustForget(String type, String body) throws SQLException {
         try (Connection transaction = tables.database.getConnection()) {
-            return erasures.mustForget(transaction, "late", type, new byte[0], bytes(body), NOW);
+            return erasures.fate(transaction, "late", type, new byte[0], bytes(body), NOW) == Erasures.Fate.ERASED;
         }
     }
 
