@@ -186,7 +186,8 @@ public final class WarrenBuilder {
     /**
      * Confirms that no consumer reads some fields which earlier releases published under this event's name. Without it,
      * {@link #start()} and {@link #check()} refuse a class that lacks such a field. Once this release has started, later
-     * ones no longer need the call.
+     * ones no longer need the call. For a consumed class, it confirms that a new field of the same type is not the
+     * removed one under another name.
      *
      * <p>Warren compares the names in the JSON, up to six levels deep. That includes the fields of sealed subtypes, and
      * of those in a {@code @JsonSubTypes}. It does not see what your own serializer or
