@@ -150,7 +150,8 @@ class HeldWorkIT {
         payments.release(2);
         var channel = warehouse.add(new BrokerSetup(warehouse.vhost)).channel();
         // A call then fails after it has filled the queues, and before it releases them.
-        warehouse.execute("alter table warren_console_audit add constraint outage check (action <> 'RECOVERY_COMPLETED')");
+        warehouse.execute(
+                "alter table warren_console_audit add constraint outage check (action <> 'RECOVERY_COMPLETED')");
 
         // The inbox would hide a duplicate, so the copies are counted while the queue is held.
         for (int call = 0; call < 2; call++) {

@@ -84,7 +84,8 @@ final class Jackson3Values extends ValueDeserializerModifier {
     }
 
     @Override
-    public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
+    public KeyDeserializer modifyKeyDeserializer(
+            DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
         if (!MapKeys.covers(keys.getRawClass(), standard)) {
             return standard;
         }

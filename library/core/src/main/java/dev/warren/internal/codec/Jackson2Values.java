@@ -77,7 +77,8 @@ final class Jackson2Values extends BeanDeserializerModifier {
     }
 
     @Override
-    public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
+    public KeyDeserializer modifyKeyDeserializer(
+            DeserializationConfig config, JavaType keys, KeyDeserializer standard) {
         if (!MapKeys.covers(keys.getRawClass(), standard)) {
             return standard;
         }

@@ -99,9 +99,8 @@ record Dispatcher(
         String reason =
                 "%s does not consume %s: it consumes %s. %s".formatted(recipient.label(), type, consumed, ADD_VERSION);
         if (VersionsHeader.read(delivery.properties()).stream().anyMatch(consumed::contains)) {
-            reason +=
-                    ". It may also have been sent in a consumed version, so discard this copy if that one was handled"
-                            + pairingRemedy(delivery);
+            reason += ". It may also have been sent in a consumed version, so discard this copy if that one was handled"
+                    + pairingRemedy(delivery);
         }
         return new Action.Fail(delivery, Outcome.Failed.permanent(reason));
     }

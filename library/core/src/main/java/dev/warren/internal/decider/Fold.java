@@ -254,10 +254,11 @@ final class Fold<K extends Comparable<K>, S, I, F> {
                     now,
                     trace));
             messages.erasedIds(received.type(), received.event())
-                    .forEach(it -> erasedBy(event.incoming().delivery().properties()).merge(
-                            it,
-                            Objects.requireNonNullElse(received.at(), Instant.EPOCH),
-                            BinaryOperator.maxBy(Instant::compareTo)));
+                    .forEach(it -> erasedBy(event.incoming().delivery().properties())
+                            .merge(
+                                    it,
+                                    Objects.requireNonNullElse(received.at(), Instant.EPOCH),
+                                    BinaryOperator.maxBy(Instant::compareTo)));
         }
     }
 

@@ -262,8 +262,8 @@ public record Erasures(Privacy privacy) {
         String tenant = ErasedTenants.of(StoredMessage.of(properties, body).properties());
         Map<UUID, UUID> persons = byKey(persons(type, properties, body), tenant);
         if (times(transaction, persons.keySet()).entrySet().stream()
-                .noneMatch(
-                        it -> covers(requireNonNull(persons.get(it.getKey())), it.getValue(), type, properties, body))) {
+                .noneMatch(it ->
+                        covers(requireNonNull(persons.get(it.getKey())), it.getValue(), type, properties, body))) {
             return Fate.STORED;
         }
         if (sparesDeadLetter(messageId, type, properties, body)) {

@@ -60,7 +60,8 @@ public record ConsumedType(String name, Class<?> event, Map<String, String> fiel
                 .filter(old -> !fields.containsKey(old.path()) && !removed.contains(old.path()))
                 .filter(old -> added.stream().noneMatch(old::continuesAs))
                 .flatMap(old -> added.stream()
-                        .filter(it -> it.parent().equals(old.parent()) && it.type().equals(old.type()))
+                        .filter(it ->
+                                it.parent().equals(old.parent()) && it.type().equals(old.type()))
                         .limit(1)
                         .map(it -> refusal(old, it)))
                 .reduce((one, other) -> one + ". " + other);
@@ -70,6 +71,7 @@ public record ConsumedType(String name, Class<?> event, Map<String, String> fiel
         return ("An earlier release read the field %s of %s, and %s has %s instead. If you have only renamed it, it"
                         + " would be read as missing, so keep its JSON name with @JsonProperty(\"%s\"). If the publisher"
                         + " sends the new field, confirm that with the builder's removedFields(%s.class, \"%s\")")
-                .formatted(old.path(), name, event.getName(), added.path(), old.name(), event.getSimpleName(), old.path());
+                .formatted(
+                        old.path(), name, event.getName(), added.path(), old.name(), event.getSimpleName(), old.path());
     }
 }
