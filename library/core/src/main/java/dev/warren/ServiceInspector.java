@@ -8,6 +8,7 @@ import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.amqp.TopologySettings;
 import dev.warren.internal.codec.WireFields;
 import dev.warren.internal.declarations.ServiceEvents;
+import dev.warren.internal.handlers.HandlerSettings;
 import dev.warren.internal.health.InstanceDeclarations;
 import dev.warren.internal.jdbc.RetentionSettings;
 import dev.warren.internal.recovery.QueueInspection;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
@@ -63,7 +65,7 @@ record ServiceInspector(Description service, EngineOptions options) {
                         storedSagas()::problems,
                         this::renamedListeners,
                         options.tableCheck,
-                        publishedFields()::problems),
+                        transaction -> publishedFields().problems(transaction)),
                 startupTimeout);
     }
 
@@ -83,6 +85,8 @@ record ServiceInspector(Description service, EngineOptions options) {
     private List<ConsumedType> consumedTypes() {
         var types = new ArrayList<ConsumedType>();
         Routes routes = service.participant().routes();
+        String worker =
+                Objects.requireNonNullElse(options.read(HandlerSettings.class).worker(), "");
         for (Class<?> event : service.consumed) {
             // The stricter check of a published class covers its reading too.
             if (service.published.contains(event) && !service.inferred.contains(event)) {
@@ -93,7 +97,7 @@ record ServiceInspector(Description service, EngineOptions options) {
                     service.codec, event, service.genericTypes.getOrDefault(event, event), routes.hasSource(name));
             Set<String> removed = Set.copyOf(service.removedFields.getOrDefault(event, Set.of()));
             if (!fields.isEmpty()) {
-                types.add(new ConsumedType(name, event, fields, removed));
+                types.add(new ConsumedType(name, worker, event, fields, removed));
             }
         }
         return types;

@@ -139,6 +139,15 @@ class PublishedFieldsIT {
     }
 
     @Test
+    void a_worker_is_compared_only_with_its_own_releases() throws Exception {
+        String worker = "messaging.handlers.worker";
+        reader(Noted.class).set(worker, "export").start().close();
+        reader(Attributed.class).set(worker, "mail").start().close();
+
+        assertRefused(reader(Commented.class).set(worker, "export"), "@JsonProperty(\"note\")");
+    }
+
+    @Test
     void an_inferred_publisher_that_consumes_the_type_is_checked_only_once_it_has_published() throws Exception {
         consumer(Extended.class).start().close();
         Warren publisher = workshop.start(consumer(Noted.class));

@@ -45,10 +45,13 @@ public final class WireFields {
 
         /** The application's classes count as one type, because a release may rename them. */
         String typeName() {
-            Class<?> type = accessors.isEmpty()
-                    ? Object.class
-                    : TYPES.constructType(accessors.getFirst().type()).getRawClass();
-            Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+            JavaType declared = TYPES.constructType(
+                    accessors.isEmpty() ? Object.class : accessors.getFirst().type());
+            JavaType type = declared.hasRawClass(Optional.class) ? declared.containedTypeOrUnknown(0) : declared;
+            if (type.isContainerType()) {
+                return type.isMapLikeType() ? "Map" : "List";
+            }
+            Class<?> boxed = MethodType.methodType(type.getRawClass()).wrap().returnType();
             return boxed.getName().startsWith("java.") ? boxed.getSimpleName() : "Object";
         }
 

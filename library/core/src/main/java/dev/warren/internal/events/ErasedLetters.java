@@ -74,6 +74,9 @@ public record ErasedLetters(Privacy privacy) {
     private static final String EXPLAIN = """
         update /*warren.*/dead_letters set reason = reason || ?::text where id = ? and strpos(reason, ?::text) = 0""";
 
+    private static final String OTHER_TENANT_REASON = " (A person with this id was erased in another tenant."
+            + " If it is the same person, publish the erasing event again without the header tenant)";
+
     private static final String IS_REACHED =
             "select subject from /*warren.*/erased_subjects where subject = any(?) and erased_at >= ?";
 
@@ -168,7 +171,7 @@ public record ErasedLetters(Privacy privacy) {
             throws SQLException {
         byte[] lower = search.subject().toString().getBytes(StandardCharsets.UTF_8);
         byte[] upper = search.subject().toString().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
-        List<Letter> found = Sql.selectBytes(
+        return Sql.selectBytes(
                         transaction,
                         LETTERS.formatted(table),
                         ROWS_AT_ONCE,
@@ -184,10 +187,20 @@ public record ErasedLetters(Privacy privacy) {
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Returns the letters that the erasure reaches. The others get a note, because tenants may share a person. */
+    private static List<Letter> spareOtherTenants(Connection transaction, Search search, List<Letter> found)
+            throws SQLException {
         var spared = new HashSet<String>();
         for (String tenant : found.stream().map(Letter::tenant).distinct().toList()) {
             if (!reaches(transaction, search, tenant)) {
                 spared.add(tenant);
+            }
+        }
+        for (Letter letter : found) {
+            if (spared.contains(letter.tenant())) {
+                Sql.update(transaction, EXPLAIN, OTHER_TENANT_REASON, letter.id(), OTHER_TENANT_REASON);
             }
         }
         return found.stream().filter(it -> !spared.contains(it.tenant())).toList();
@@ -205,14 +218,16 @@ public record ErasedLetters(Privacy privacy) {
 
     private boolean erase(Connection transaction, Search search, UUID first, UUID last, Instant now)
             throws SQLException {
-        List<Letter> originals = find(transaction, ORIGINALS, search, first, last).stream()
+        List<Letter> edited = find(transaction, ORIGINALS, search, first, last);
+        List<Letter> originals = spareOtherTenants(transaction, search, edited).stream()
                 .filter(Letter::isErased)
                 .toList();
         if (!originals.isEmpty()) {
             Sql.update(transaction, FORGET_ORIGINALS, Sql.array("uuid", originals, Letter::id));
         }
         var letters = new ArrayList<Letter>();
-        for (Letter letter : find(transaction, "/*warren.*/dead_letters", search, first, last)) {
+        List<Letter> found = find(transaction, "/*warren.*/dead_letters", search, first, last);
+        for (Letter letter : spareOtherTenants(transaction, search, found)) {
             if (letter.isErased()) {
                 letters.add(letter);
             } else if (letter.isNamed()) {

@@ -12,9 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Deletes the delayed and held events of an erased person. Stateless; the caller owns the transaction. */
 record ErasedWaitingEvents(Erasures erasures, String tenant) {
+
+    private static final Logger log = LoggerFactory.getLogger(ErasedWaitingEvents.class);
 
     private static final int ROWS_AT_ONCE = 16;
 
@@ -81,16 +85,23 @@ record ErasedWaitingEvents(Erasures erasures, String tenant) {
         byte[] stored = row.bytes("properties");
         var message = StoredMessage.of(stored, row.bytes("body"));
         String type = String.valueOf(message.properties().getType());
-        String owner = ErasedTenants.of(message.properties());
-        if (ErasedTenants.isLimited(person, tenant) && !owner.isEmpty() && !owner.equals(tenant)) {
+        Privacy privacy = erasures.privacy();
+        if (privacy.isImpersonal(type)
+                || privacy.endsWith(type)
+                || erasures.isForSaga(type, message)
+                || !erasures.finds(person, publishedAt, type, stored, message.body())) {
             return Optional.empty();
         }
-        Privacy privacy = erasures.privacy();
-        return !privacy.isImpersonal(type)
-                        && !privacy.endsWith(type)
-                        && !erasures.isForSaga(type, message)
-                        && erasures.finds(person, publishedAt, type, stored, message.body())
-                ? Optional.of(new Found(row.text("id"), message.properties().getMessageId()))
-                : Optional.empty();
+        String messageId = message.properties().getMessageId();
+        String owner = ErasedTenants.of(message.properties());
+        if (ErasedTenants.isLimited(person, tenant) && !owner.isEmpty() && !owner.equals(tenant)) {
+            log.warn(
+                    "The waiting event {} {} is kept, because a person with its id was erased in another tenant."
+                            + " If it is the same person, publish the erasing event again without the header tenant",
+                    type,
+                    messageId);
+            return Optional.empty();
+        }
+        return Optional.of(new Found(row.text("id"), messageId));
     }
 }

@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
  * An event type as this release reads it. A consumer may stop or start reading any field. But if one release does both
  * with fields of the same type, it may have renamed one, which would then be read as missing.
  *
+ * @param worker empty if it has no name. Workers can read different fields, so each has its own records
  * @param fields the name of the Java type for each path in the JSON
  * @param removed the paths whose removal the application has confirmed
  */
-public record ConsumedType(String name, Class<?> event, Map<String, String> fields, Set<String> removed) {
+public record ConsumedType(
+        String name, String worker, Class<?> event, Map<String, String> fields, Set<String> removed) {
 
     private record Field(String path, String type) {
         static Field of(String line) {
@@ -38,7 +40,7 @@ public record ConsumedType(String name, Class<?> event, Map<String, String> fiel
 
     /** Returns the type under which it is recorded. No event has such a name, so earlier releases skip the rows. */
     String recordedName() {
-        return "consumed " + name;
+        return "consumed " + name + (worker.isEmpty() ? "" : " by " + worker);
     }
 
     /** Returns the fields in the form in which they are recorded. */

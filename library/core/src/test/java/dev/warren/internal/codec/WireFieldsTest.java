@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WireFieldsTest {
@@ -78,6 +79,14 @@ class WireFieldsTest {
                         "maybe.itemName",
                         "map.*.itemName",
                         "box.content.itemName");
+    }
+
+    record Wrapped(Optional<String> address, List<String> items, Set<String> tags) {}
+
+    @Test
+    void an_optional_has_the_type_of_its_value_and_all_collections_have_one_type() {
+        assertThat(WireFields.read(Jackson2Codec.byDefault(), Wrapped.class, Wrapped.class, false))
+                .isEqualTo(Map.of("address", "String", "items", "List", "tags", "List"));
     }
 
     @Test

@@ -84,6 +84,8 @@ class ErasuresIT {
             erasures.erase(transaction, List.of(member), "north", NOW);
 
             assertThat(tables.texts("select message_id from dead_letters")).containsExactly("south");
+            assertThat(tables.texts("select reason from dead_letters").getFirst())
+                    .containsOnlyOnce("erased in another tenant");
             byte[] body = bytes(member.toString());
             for (String tenant : List.of("north", "south")) {
                 byte[] properties = WireProperties.write(new BasicProperties.Builder()

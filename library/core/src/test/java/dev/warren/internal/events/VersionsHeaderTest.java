@@ -51,6 +51,24 @@ class VersionsHeaderTest {
     }
 
     @Test
+    void null_agrees_with_an_empty_value_and_a_text_with_another_case() {
+        assertThat(arePaired(
+                        v1("{'items':null,'note':'','fax':null,'state':'paid'}"),
+                        v2("{'items':[],'note':null,'fax':null,'state':'PAID'}")))
+                .isTrue();
+    }
+
+    @Test
+    void timestamps_agree_within_a_few_seconds() {
+        Message first = v1("{'at':'2027-01-10T10:00:00.123456Z'}");
+
+        assertThat(arePaired(first, v2("{'at':'2027-01-10T11:00:01+01:00'}"))).isTrue();
+        assertThat(arePaired(first, v2("{'at':'2027-01-10T10:00:01'}"))).isTrue();
+        assertThat(arePaired(first, v2("{'at':'2027-01-10T10:01:00Z'}"))).isFalse();
+        assertThat(arePaired(first, v2("{'at':'2027-01-10Tea'}"))).isFalse();
+    }
+
+    @Test
     void each_event_needs_its_own_counterpart_in_any_order() {
         assertThat(arePaired(v1("{'seat':1}"), v1("{'seat':2}"), v2("{'seat':2}"), v2("{'seat':1}")))
                 .isTrue();
