@@ -184,7 +184,7 @@ groups:
           runbook: docs/operations/runbooks.md#an-approver-does-not-answer
 
       - alert: WarrenOrdersWaiting
-        expr: max by (cause) (warren_orders_waiting{cause=~"CREDIT|APPROVAL|PAYMENT|RELEASE"}) > 0
+        expr: max by (cause) (warren_orders_waiting{cause!~"CUSTOMER|BANK|REFUND"}) > 0
         for: 2m
         labels: { severity: warning }
         annotations:

@@ -6,22 +6,12 @@ import dev.warren.Warren;
 import dev.warren.edge.beans.ServiceDescription;
 import dev.warren.edge.beans.ServiceHost;
 import dev.warren.edge.settings.LiveSettings;
-import dev.warren.events.ApprovalEvent.ApprovalGranted;
-import dev.warren.events.ApprovalEvent.ApprovalRefused;
 import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
 import dev.warren.events.OrderEvent;
-import dev.warren.events.PaymentEvent.PaymentCaptured;
-import dev.warren.events.PaymentEvent.PaymentChargedBack;
-import dev.warren.events.PaymentEvent.PaymentDeclined;
-import dev.warren.events.PaymentEvent.PaymentRefunded;
-import dev.warren.events.PaymentStep;
 import dev.warren.events.Provider;
-import dev.warren.events.UserEvent.CreditRefused;
-import dev.warren.events.UserEvent.CreditReleased;
-import dev.warren.events.UserEvent.CreditReserved;
 import dev.warren.messaging.Commands;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.orders.customers.UnfinishedOrders;
@@ -53,10 +43,7 @@ public final class OrderService {
 
     public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("order-service")
             .publishes(OrderEvent.class, ApprovalRequested.class)
-            .consumes(CreditReserved.class, CreditRefused.class, CreditReleased.class)
-            .consumes(ApprovalGranted.class, ApprovalRefused.class)
-            .consumes(PaymentCaptured.class, PaymentDeclined.class, PaymentRefunded.class, PaymentChargedBack.class)
-            .consumes(PaymentStep.class));
+            .consumes(OrderInput.CONSUMED.toArray(Class<?>[]::new)));
 
     /** Not static, because every command of {@code ./warren} reads the description, and would then set up logging. */
     private final Logger log = LoggerFactory.getLogger(OrderService.class);

@@ -8,9 +8,6 @@ import dev.warren.edge.beans.ServiceHost;
 import dev.warren.events.Catalogue;
 import dev.warren.events.ContractModule;
 import dev.warren.events.EventContract;
-import dev.warren.events.OrderEvent.OrderCancelled;
-import dev.warren.events.OrderEvent.OrderConfirmed;
-import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.UserEvent;
 import dev.warren.events.UserEvent.UserErased;
 import dev.warren.events.UserEvent.UserRegistered;
@@ -34,7 +31,7 @@ public final class UserService {
 
     public static final ServiceDescription DESCRIPTION = new ServiceDescription(() -> Warren.service("user-service")
             .publishes(UserEvent.class)
-            .consumes(OrderPlaced.class, OrderConfirmed.class, OrderCancelled.class)
+            .consumes(CreditDecider.CONSUMED.toArray(Class<?>[]::new))
             .erasesSubjectOn(UserErased.class, UserRegistered.class, UserUpdated.class));
 
     public static void main(String[] arguments) {

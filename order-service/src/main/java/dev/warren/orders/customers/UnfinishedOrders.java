@@ -10,10 +10,10 @@ import dev.warren.events.UserLookup;
 import dev.warren.messaging.requests.Request;
 import dev.warren.messaging.requests.Requests;
 import dev.warren.orders.saga.Order;
+import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.shipping.HoldRules;
 import dev.warren.orders.storage.OrderFilter;
 import dev.warren.orders.storage.Orders;
-import dev.warren.orders.storage.Phase;
 import io.micronaut.context.BeanProvider;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
@@ -56,7 +56,7 @@ public final class UnfinishedOrders {
 
     /** Returns the newest orders that still need their address. */
     private List<Order> toShip(OrderFilter own) throws SQLException {
-        var which = own.in(Phase.CONFIRMED).fulfilled(false).where("address_id is not null");
+        var which = own.withStatus(OrderStatus.CONFIRMED).fulfilled(false).where("address_id is not null");
         Optional<UUID> below = Optional.empty();
         while (true) {
             Page<Order> page = orders.page(which, below, PageRequest.MAX_LIMIT);

@@ -15,11 +15,13 @@ import dev.warren.orders.saga.Order.Confirmed;
 import dev.warren.orders.saga.Order.Open;
 import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.shipping.ShippingHold;
+import dev.warren.orders.support.Wait;
 import io.micronaut.core.annotation.Introspected;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -161,10 +163,10 @@ record OrderView(
 
     private static @Nullable String waitingFor(Order order) {
         return switch (order) {
-            case Order.AwaitingCredit it -> "credit";
             case Order.AwaitingApproval it -> "approval";
             case Order.AwaitingPayment it ->
                 it.delay() == null ? "payment" : it.delay().party();
+            case Open it -> Wait.of(it.status()).name().toLowerCase(Locale.ROOT);
             case Confirmed it -> null;
             case Cancelled it ->
                 switch (it.outstanding()) {

@@ -1,14 +1,13 @@
 package dev.warren.orders.page;
 
 import dev.warren.orders.saga.Order;
-import dev.warren.orders.saga.Order.AwaitingApproval;
-import dev.warren.orders.saga.Order.AwaitingCredit;
 import dev.warren.orders.saga.Order.AwaitingPayment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.Order.Confirmed;
+import dev.warren.orders.saga.Order.Open;
 import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.saga.Outstanding;
 import dev.warren.orders.storage.OrderFilter;
-import dev.warren.orders.storage.Phase;
 import java.util.List;
 
 /** A node of the saga map, with the SQL condition that selects its orders. {@code journey.js} draws the nodes. */
@@ -17,7 +16,8 @@ enum Stage {
     PLACED("true"),
     /** The order waits for its credit or for its approvers. */
     CREDIT("status = 'PLACED'"),
-    PAYMENT("status = 'CREDIT_RESERVED' and delayed_by is null"),
+    /** The order waits for its payment, or in a later step that has no node of its own. */
+    PAYMENT("deadline is not null and status <> 'PLACED' and delayed_by is null"),
     /** The payment waits for the customer or for the customer's bank. */
     DELAYED("status = 'CREDIT_RESERVED' and delayed_by is not null"),
     CONFIRMED("status = 'CONFIRMED' and fulfilled_at is null"),
@@ -44,24 +44,25 @@ enum Stage {
     OrderFilter narrow(OrderFilter orders) {
         return switch (this) {
             case PLACED -> orders;
-            case CREDIT -> orders.in(Phase.PLACED);
-            case PAYMENT -> orders.in(Phase.CREDIT_RESERVED).where("delayed_by is null");
-            case DELAYED -> orders.in(Phase.CREDIT_RESERVED).where("delayed_by is not null");
-            case CONFIRMED -> orders.in(Phase.CONFIRMED).fulfilled(false);
-            case FULFILLED -> orders.in(Phase.CONFIRMED).fulfilled(true);
+            case CREDIT -> orders.withStatus(OrderStatus.PLACED);
+            case PAYMENT ->
+                orders.withStatuses(it -> it.isOpen() && it != OrderStatus.PLACED)
+                        .where("delayed_by is null");
+            case DELAYED -> orders.withStatus(OrderStatus.CREDIT_RESERVED).where("delayed_by is not null");
+            case CONFIRMED -> orders.withStatus(OrderStatus.CONFIRMED).fulfilled(false);
+            case FULFILLED -> orders.withStatus(OrderStatus.CONFIRMED).fulfilled(true);
             case CANCELLED -> orders.withStatus(OrderStatus.CANCELLED);
-            case RELEASE -> orders.in(Phase.RELEASE, Phase.RELEASE_AND_REFUND);
-            case REFUND -> orders.in(Phase.REFUND, Phase.RELEASE_AND_REFUND);
-            case SETTLED -> orders.in(Phase.SETTLED);
+            case RELEASE -> orders.withOutstanding(Outstanding.RELEASE, Outstanding.RELEASE_AND_REFUND);
+            case REFUND -> orders.withOutstanding(Outstanding.REFUND, Outstanding.RELEASE_AND_REFUND);
+            case SETTLED -> orders.withOutstanding(Outstanding.NOTHING);
         };
     }
 
     /** Returns where the order is now. A cancelled order can wait for its credit release and its refund at once. */
     static List<Stage> of(Order order) {
         return switch (order) {
-            case AwaitingCredit it -> List.of(CREDIT);
-            case AwaitingApproval it -> List.of(CREDIT);
-            case AwaitingPayment it -> List.of(it.delay() == null ? PAYMENT : DELAYED);
+            case AwaitingPayment it when it.delay() != null -> List.of(DELAYED);
+            case Open it -> List.of(it.status() == OrderStatus.PLACED ? CREDIT : PAYMENT);
             case Confirmed it -> List.of(it.fulfilledAt() == null ? CONFIRMED : FULFILLED);
             case Cancelled it ->
                 switch (it.outstanding()) {

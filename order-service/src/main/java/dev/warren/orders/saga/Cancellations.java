@@ -74,24 +74,12 @@ final class Cancellations {
                 it.purchase(),
                 it.progress().next(now),
                 reason,
-                outstanding(it),
+                it.outstandingIfCancelled(),
                 it.confirmedAt(),
                 it.fulfilledAt(),
                 null,
                 author);
         return Decision.<Order, Void>become(cancelled)
                 .publish(Events.cancelled(cancelled), cancelled.progress().sequence(), now);
-    }
-
-    /** Returns the replies that the order waits for if it is cancelled in this state. */
-    static Outstanding outstanding(Order order) {
-        if (order.purchase().isFree()) {
-            return Outstanding.NOTHING;
-        }
-        return switch (order) {
-            case Order.AwaitingCredit _, Order.AwaitingApproval _ -> Outstanding.RELEASE;
-            case Order.AwaitingPayment _, Confirmed _ -> Outstanding.RELEASE_AND_REFUND;
-            case Cancelled it -> it.outstanding();
-        };
     }
 }

@@ -54,7 +54,22 @@ public sealed interface Order {
 
     /** An order that waits for a reply, and is cancelled when its deadline passes. */
     sealed interface Open extends Order {
+
+        /** Returns the plain state that has this status, without approvers or a delay. */
+        static Open of(OrderStatus status, Purchase purchase, Progress progress, Instant deadline) {
+            return switch (status) {
+                case PLACED -> new AwaitingCredit(purchase, progress, deadline);
+                case CREDIT_RESERVED -> new AwaitingPayment(purchase, progress, deadline);
+                case CONFIRMED, CANCELLED ->
+                    throw new IllegalArgumentException(
+                            "Internal error: expected an open order but its status was " + status);
+            };
+        }
+
         Instant deadline();
+
+        /** Returns the same state with another progress and deadline. */
+        Open with(Progress next, Instant until);
 
         /** False too for a deadline that was moved, or belonged to the state before. */
         default boolean isOverdue(Instant now) {
@@ -62,21 +77,20 @@ public sealed interface Order {
         }
 
         /** Returns this state after its request was published again. */
-        Open again(Instant now);
+        default Open again(Instant now) {
+            return with(progress().next(now), deadline());
+        }
 
-        Open postponed(Duration by);
+        default Open postponed(Duration by) {
+            return with(progress(), deadline().plus(by));
+        }
     }
 
     record AwaitingCredit(Purchase purchase, Progress progress, Instant deadline) implements Open {
 
         @Override
-        public Open again(Instant now) {
-            return new AwaitingCredit(purchase, progress.next(now), deadline);
-        }
-
-        @Override
-        public Open postponed(Duration by) {
-            return new AwaitingCredit(purchase, progress, deadline.plus(by));
+        public Open with(Progress next, Instant until) {
+            return new AwaitingCredit(purchase, next, until);
         }
     }
 
@@ -93,13 +107,8 @@ public sealed interface Order {
         }
 
         @Override
-        public Open again(Instant now) {
-            return new AwaitingApproval(purchase, progress.next(now), deadline, pending);
-        }
-
-        @Override
-        public Open postponed(Duration by) {
-            return new AwaitingApproval(purchase, progress, deadline.plus(by), pending);
+        public Open with(Progress next, Instant until) {
+            return new AwaitingApproval(purchase, next, until, pending);
         }
     }
 
@@ -115,13 +124,8 @@ public sealed interface Order {
         }
 
         @Override
-        public Open again(Instant now) {
-            return new AwaitingPayment(purchase, progress.next(now), deadline, delay);
-        }
-
-        @Override
-        public Open postponed(Duration by) {
-            return new AwaitingPayment(purchase, progress, deadline.plus(by), delay);
+        public Open with(Progress next, Instant until) {
+            return new AwaitingPayment(purchase, next, until, delay);
         }
     }
 
@@ -232,9 +236,7 @@ public sealed interface Order {
     /** Returns the same state with another progress. Its deadline and the time of its confirmation stay as they are. */
     default Order with(Progress next) {
         return switch (this) {
-            case AwaitingCredit it -> new AwaitingCredit(purchase(), next, it.deadline());
-            case AwaitingApproval it -> new AwaitingApproval(purchase(), next, it.deadline(), it.pending());
-            case AwaitingPayment it -> new AwaitingPayment(purchase(), next, it.deadline(), it.delay());
+            case Open it -> it.with(next, it.deadline());
             case Confirmed it -> new Confirmed(purchase(), next, confirmedAt(), fulfilledAt());
             case Cancelled it ->
                 new Cancelled(
@@ -256,6 +258,18 @@ public sealed interface Order {
             case AwaitingPayment it -> OrderStatus.CREDIT_RESERVED;
             case Confirmed it -> OrderStatus.CONFIRMED;
             case Cancelled it -> OrderStatus.CANCELLED;
+        };
+    }
+
+    /** Returns the replies that the order waits for if it is cancelled in this state. */
+    default Outstanding outstandingIfCancelled() {
+        if (purchase().isFree()) {
+            return Outstanding.NOTHING;
+        }
+        return switch (this) {
+            case AwaitingCredit _, AwaitingApproval _ -> Outstanding.RELEASE;
+            case AwaitingPayment _, Confirmed _ -> Outstanding.RELEASE_AND_REFUND;
+            case Cancelled it -> it.outstanding();
         };
     }
 

@@ -210,6 +210,19 @@ public sealed interface OrderInput {
     /** A refund or a dispute, which is for the timeline alone. */
     record PaymentNoted(OrderId orderId, UserId userId) implements Answer {}
 
+    /** The events that order-service subscribes to. {@link #of} converts each of them. */
+    List<Class<?>> CONSUMED = List.of(
+            UserEvent.CreditReserved.class,
+            UserEvent.CreditRefused.class,
+            UserEvent.CreditReleased.class,
+            ApprovalEvent.ApprovalGranted.class,
+            ApprovalEvent.ApprovalRefused.class,
+            PaymentEvent.PaymentCaptured.class,
+            PaymentEvent.PaymentDeclined.class,
+            PaymentEvent.PaymentRefunded.class,
+            PaymentEvent.PaymentChargedBack.class,
+            PaymentStep.class);
+
     /** What an event of another service means to its order. */
     static OrderInput of(Object event, long sequence) {
         return switch (event) {

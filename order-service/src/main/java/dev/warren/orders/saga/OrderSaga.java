@@ -214,7 +214,7 @@ public final class OrderSaga implements Decider<OrderId, Order, OrderInput, Void
         var refusal = new Order.Refusal(approvers, code);
         Progress progress = it.progress().next(now).with(it.history().withRefusedSku(sku));
         var cancelled = new Cancelled(
-                it.purchase(), progress, refusal.reason(), Cancellations.outstanding(it), null, null, refusal, null);
+                it.purchase(), progress, refusal.reason(), it.outstandingIfCancelled(), null, null, refusal, null);
         return publish(cancelled, Events.cancelled(cancelled));
     }
 

@@ -2,6 +2,7 @@ package dev.warren.orders.storage;
 
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.saga.Outstanding;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public final class OrderFilter {
 
     record State(Phase phase, boolean isFulfilled) {
         int number() {
-            return 2 * (phase.ordinal() + 1) + (isFulfilled ? 1 : 0);
+            return 2 * phase.position() + (isFulfilled ? 1 : 0);
         }
     }
 
@@ -45,9 +46,9 @@ public final class OrderFilter {
     UUID end = Orders.ABOVE_ALL;
 
     private OrderFilter() {
-        states = Stream.of(Phase.values())
+        states = Phase.ALL.stream()
                 .flatMap(it -> Stream.of(new State(it, false), new State(it, true)))
-                .filter(it -> !(it.isFulfilled() && it.phase().status.isOpen()))
+                .filter(it -> !(it.isFulfilled() && it.phase().status().isOpen()))
                 .toList();
     }
 
@@ -80,16 +81,21 @@ public final class OrderFilter {
     }
 
     public OrderFilter withStatus(OrderStatus status) {
-        return inStates(it -> it.phase().status == status);
+        return withStatuses(it -> it == status);
     }
 
-    public OrderFilter in(Phase... phases) {
-        return inStates(it -> List.of(phases).contains(it.phase()));
+    public OrderFilter withStatuses(Predicate<OrderStatus> isWanted) {
+        return inStates(it -> isWanted.test(it.phase().status()));
+    }
+
+    /** Selects the cancelled orders that have one of these values. */
+    public OrderFilter withOutstanding(Outstanding... wanted) {
+        return inStates(it -> Stream.of(wanted).anyMatch(one -> one == it.phase().outstanding()));
     }
 
     /** Selects the orders that are in progress, or cancelled and not settled. */
     public OrderFilter unsettled() {
-        return inStates(it -> it.phase() != Phase.SETTLED && it.phase() != Phase.CONFIRMED);
+        return inStates(it -> !it.phase().isSettled());
     }
 
     public OrderFilter fulfilled(boolean isFulfilled) {

@@ -32,6 +32,7 @@ import dev.warren.orders.saga.Outstanding;
 import dev.warren.orders.saga.Progress;
 import dev.warren.orders.saga.Purchase;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -161,22 +162,24 @@ final class OrderRows {
                 row.time("updated_at"),
                 readOr(History.NONE, row, "history", History.class));
         var status = OrderStatus.valueOf(row.text("status"));
-        return switch (status) {
-            case CONFIRMED -> confirmed(purchase, progress, row);
-            case CANCELLED -> cancelled(purchase, progress, row);
-            case CREDIT_RESERVED ->
-                new Order.AwaitingPayment(
-                        purchase,
-                        progress,
-                        row.time("deadline"),
-                        row.text("delayed_by") == null
-                                ? null
-                                : new Order.Delay(row.text("delayed_by"), row.number("delay_sequence")));
-            case PLACED ->
-                row.text("awaiting") == null
-                        ? new Order.AwaitingCredit(purchase, progress, row.time("deadline"))
-                        : new AwaitingApproval(purchase, progress, row.time("deadline"), names(row, "awaiting"));
-        };
+        if (status.isOpen()) {
+            return open(status, purchase, progress, row);
+        }
+        return status == OrderStatus.CONFIRMED
+                ? confirmed(purchase, progress, row)
+                : cancelled(purchase, progress, row);
+    }
+
+    private static Open open(OrderStatus status, Purchase purchase, Progress progress, Row row) throws SQLException {
+        Instant deadline = row.time("deadline");
+        if (status == OrderStatus.PLACED && row.text("awaiting") != null) {
+            return new AwaitingApproval(purchase, progress, deadline, names(row, "awaiting"));
+        }
+        if (status == OrderStatus.CREDIT_RESERVED && row.text("delayed_by") != null) {
+            var delay = new Order.Delay(row.text("delayed_by"), row.number("delay_sequence"));
+            return new Order.AwaitingPayment(purchase, progress, deadline, delay);
+        }
+        return Open.of(status, purchase, progress, deadline);
     }
 
     /** Earlier releases store no time of confirmation, and change a confirmed order only to fulfill or cancel it. */

@@ -34,15 +34,15 @@ public record Diagnosis(Warren warren, LiveInstances instances, Provider provide
 
     /** @param approvers those that the orders wait for; used only for {@link Wait#APPROVAL} */
     Advice of(Wait wait, Set<String> approvers) {
-        return switch (wait) {
+        return switch (wait.party) {
             case CUSTOMER ->
                 new Advice(
                         wait.whom,
                         "ask the customer to authenticate the payment or choose another card in the shop",
                         false);
             case BANK -> new Advice(wait.whom, "no action is needed; a bank debit takes several days", false);
-            case APPROVAL -> ownProblem().orElseGet(() -> ofApprovers(approvers));
-            case CREDIT, PAYMENT, RELEASE, REFUND -> ownProblem().orElseGet(() -> ofService(wait.whom, wait));
+            case APPROVERS -> ownProblem().orElseGet(() -> ofApprovers(approvers));
+            case SERVICE -> ownProblem().orElseGet(() -> ofService(wait.whom, wait));
         };
     }
 

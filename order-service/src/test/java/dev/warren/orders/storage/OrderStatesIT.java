@@ -39,6 +39,7 @@ import dev.warren.orders.saga.OrderInput;
 import dev.warren.orders.saga.OrderInput.CancelOrder;
 import dev.warren.orders.saga.OrderInput.DeadlinePassed;
 import dev.warren.orders.saga.OrderInput.PlaceOrder;
+import dev.warren.orders.saga.OrderStatus;
 import dev.warren.orders.saga.Outstanding;
 import dev.warren.orders.saga.Purchase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -354,6 +355,37 @@ class OrderStatesIT {
                         "select num_nonnulls(details, history, address_id, checked_sequence) as used from orders",
                         row -> row.number("used")))
                 .containsExactly(0L);
+    }
+
+    static Stream<OrderStatus> openStatuses() {
+        return Stream.of(OrderStatus.values()).filter(OrderStatus::isOpen);
+    }
+
+    @ParameterizedTest
+    @MethodSource("openStatuses")
+    void the_table_accepts_every_open_status(OrderStatus status) throws SQLException {
+        Order order = Order.Open.of(status, aPurchase(), Fixtures.after(2), START);
+        insert(order);
+
+        assertThat(order.status()).isEqualTo(status);
+        assertThat(load(ORDER)).isEqualTo(Map.of(ORDER, order));
+    }
+
+    @Test
+    void the_indexes_number_each_phase_as_the_lists_do() throws SQLException {
+        for (Phase phase : Phase.ALL) {
+            Outstanding outstanding = phase.outstanding();
+            List<Long> stored = Sql.select(
+                    connection,
+                    "select order_state(?::text, ?::text, null) as number",
+                    row -> row.number("number"),
+                    phase.status().name(),
+                    outstanding == null ? null : outstanding.name());
+
+            assertThat(stored)
+                    .as("order_state of %s", phase)
+                    .containsExactly((long) new OrderFilter.State(phase, false).number());
+        }
     }
 
     private static Order withHistory(History history) {

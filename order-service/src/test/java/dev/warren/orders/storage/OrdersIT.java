@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.fixtures.MigratedDatabase;
 import dev.warren.messaging.database.Sql;
 import dev.warren.orders.saga.OrderStatus;
+import dev.warren.orders.saga.Outstanding;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -72,8 +73,8 @@ class OrdersIT {
                     Stream.of(
                             ANY,
                             new Part("(deadline is not null or outstanding <> 'NOTHING')", OrderFilter::unsettled),
-                            new Part("outstanding = 'RELEASE'", it -> it.in(Phase.RELEASE)),
-                            new Part("outstanding = 'REFUND'", it -> it.in(Phase.REFUND))))
+                            new Part("outstanding = 'RELEASE'", it -> it.withOutstanding(Outstanding.RELEASE)),
+                            new Part("outstanding = 'REFUND'", it -> it.withOutstanding(Outstanding.REFUND))))
             .toList();
 
     private static final List<Part> OTHERS = List.of(

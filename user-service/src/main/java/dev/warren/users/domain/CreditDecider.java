@@ -19,6 +19,7 @@ import dev.warren.users.domain.UserInput.OrderInput;
 import dev.warren.users.domain.UserInput.OrderPlaced;
 import dev.warren.users.domain.UserInput.RegisterUser;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Function;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * cancellation is answered by a release, of zero if the order holds nothing, because order-service waits for it.
  */
 public final class CreditDecider implements Decider<UserId, Account, UserInput, Void> {
+
+    /** The events that user-service subscribes to. {@link #toInput} converts each of them. */
+    public static final List<Class<?>> CONSUMED =
+            List.of(OrderEvent.OrderPlaced.class, OrderEvent.OrderConfirmed.class, OrderEvent.OrderCancelled.class);
 
     private final CreditSettings settings;
 
