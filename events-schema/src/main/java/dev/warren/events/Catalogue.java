@@ -19,12 +19,15 @@ import dev.warren.events.UserEvent.UserUpdated;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class Catalogue {
 
     static final EventTypes<Event> EVENTS = new EventTypes<>(List.of(
-            personal("user.registered.v1", UserRegistered.class),
-            personal("user.updated.v1", UserUpdated.class),
+            event("user.registered.v1", UserRegistered.class),
+            event("user.updated.v1", UserUpdated.class),
             event("user.credit-limit-changed.v1", CreditLimitChanged.class),
             event("user.erased.v1", UserErased.class),
             event("user.credit-reserved.v1", CreditReserved.class),
@@ -119,16 +122,37 @@ public final class Catalogue {
     private Catalogue() {}
 
     static <E> EventCodec<E> event(String name, Class<E> event) {
-        return EventCodec.newest(EventType.of(name, event), event);
+        return EventCodec.newest(type(name, event), event);
     }
 
-    private static <E extends Event> EventCodec<E> personal(String name, Class<E> event) {
-        return EventCodec.newest(EventType.personal(name, event), event);
+    /** Every version of an event with personal data stays out of the journal. */
+    private static EventType type(String name, Class<?> event) {
+        boolean isPersonal = event.equals(UserRegistered.class) || event.equals(UserUpdated.class);
+        return isPersonal ? EventType.personal(name, event) : EventType.of(name, event);
     }
 
     private static <E extends Event, S> EventCodec<E> older(
             String name, Class<E> event, Class<S> shape, Function<S, E> upcast, Function<E, S> downcast) {
-        return EventCodec.older(EventType.of(name, event), event, shape, upcast, downcast);
+        return EventCodec.older(type(name, event), event, shape, upcast, downcast);
+    }
+
+    /**
+     * An older version that differs from the newest one only in the fields that it lacks.
+     *
+     * @param placeholders for each of those fields, the value that a consumer reads from the older version
+     */
+    static <E> EventCodec<E> lacking(String name, Class<E> event, Map<String, ?> placeholders) {
+        List<String> older = EventCodec.fieldsOf(resource("/schemas/" + name + ".json"));
+        List<String> added = Stream.of(event.getRecordComponents())
+                .map(RecordComponent::getName)
+                .filter(field -> !older.contains(field))
+                .toList();
+        if (!added.containsAll(placeholders.keySet())) {
+            throw new IllegalArgumentException(
+                    "%s has placeholders for %s, but lacks only %s. For a field that has changed, register it with older"
+                            .formatted(name, placeholders.keySet(), added));
+        }
+        return EventCodec.lacking(type(name, event), event, placeholders);
     }
 
     /** Returns every version of every event type, in a fixed order. */

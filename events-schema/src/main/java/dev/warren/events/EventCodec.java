@@ -18,10 +18,12 @@ import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -61,11 +63,15 @@ final class EventCodec<E> {
     private final boolean newest;
     private final ObjectReader reader;
     private final ObjectWriter writer;
-    private final Function<Object, E> upcast;
-    private final Function<E, ?> downcast;
+    private final Conversion<Object, E> upcast;
+    private final Conversion<E, ?> downcast;
+
+    private interface Conversion<A, B> {
+        B apply(A value) throws IOException;
+    }
 
     private EventCodec(
-            EventType type, Class<?> shape, boolean newest, Function<Object, E> upcast, Function<E, ?> downcast) {
+            EventType type, Class<?> shape, boolean newest, Conversion<Object, E> upcast, Conversion<E, ?> downcast) {
         this.type = type;
         this.newest = newest;
         this.reader = MAPPER.readerFor(shape);
@@ -87,6 +93,32 @@ final class EventCodec<E> {
             EventType type, Class<E> event, Class<S> shape, Function<S, E> upcast, Function<E, S> downcast) {
         return new EventCodec<>(
                 type, shape, false, old -> upcast.apply(shape.cast(old)), it -> downcast.apply(event.cast(it)));
+    }
+
+    /** An older version that equals the newest one without some fields. It needs no record of its own. */
+    static <E> EventCodec<E> lacking(EventType type, Class<E> event, Map<String, ?> placeholders) {
+        ObjectNode added = MAPPER.valueToTree(placeholders);
+        Conversion<Object, E> upcast = old -> {
+            ObjectNode json = (ObjectNode) old;
+            json.setAll(added);
+            return MAPPER.treeToValue(json, event);
+        };
+        Conversion<E, ObjectNode> downcast = it -> {
+            ObjectNode json = MAPPER.readValue(MAPPER.writeValueAsBytes(event.cast(it)), ObjectNode.class);
+            return json.remove(placeholders.keySet());
+        };
+        return new EventCodec<>(type, ObjectNode.class, false, upcast, downcast);
+    }
+
+    /** Returns the names of the top-level fields that a JSON Schema describes. */
+    static List<String> fieldsOf(String schema) {
+        try {
+            return MAPPER.readTree(schema).path("properties").properties().stream()
+                    .map(Map.Entry::getKey)
+                    .toList();
+        } catch (JsonProcessingException invalid) {
+            throw new IllegalArgumentException("The schema is not valid JSON", invalid);
+        }
     }
 
     EventType type() {
@@ -118,7 +150,7 @@ final class EventCodec<E> {
     byte[] write(E event) {
         try {
             return writer.writeValueAsBytes(downcast.apply(event));
-        } catch (JsonProcessingException failure) {
+        } catch (IOException failure) {
             if (failure.getCause() instanceof InvalidFieldException unrecognized) {
                 throw unrecognized;
             }

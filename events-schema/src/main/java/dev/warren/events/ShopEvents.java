@@ -54,6 +54,21 @@ public final class ShopEvents {
         return typeOf(type.eventClass());
     }
 
+    /** Returns the wire names of all versions of these event records. */
+    public static Set<String> versionsOf(Class<?>... eventClasses) {
+        List<Class<?>> wanted = List.of(eventClasses);
+        wanted.forEach(EVENTS::newest); // refuses a class that is no event
+        return types().stream()
+                .filter(type -> wanted.contains(type.eventClass()))
+                .map(EventType::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns whether a wire name is a known version of this event record. */
+    public static boolean isA(@Nullable String type, Class<?> eventClass) {
+        return find(type).filter(it -> it.eventClass().equals(eventClass)).isPresent();
+    }
+
     /** Like {@link Catalogue#read}, for every type. */
     public static Object read(@Nullable String type, byte[] json) {
         return EVENTS.read(type, json);

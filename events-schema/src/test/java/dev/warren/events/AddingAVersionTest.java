@@ -2,17 +2,21 @@ package dev.warren.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
+import java.util.Map;
+import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Follows the package documentation's steps for adding a version, with a made-up event. */
+/** Adds versions in both ways that the manual describes, with made-up events. */
 class AddingAVersionTest {
 
-    /** The schema that was released, and step 1: the one beside it. */
+    /** The schema that was released. */
     private static final String V1_SCHEMA = """
             {"type":"object","required":["table","guest"],
              "properties":{"table":{"type":"integer"},"guest":{"type":"string"}}}""";
@@ -24,7 +28,7 @@ class AddingAVersionTest {
     private static final String V1_EXAMPLE = "{\"table\":7,\"guest\":\"Ada\"}";
     private static final String V2_EXAMPLE = "{\"table\":7,\"guests\":[\"Ada\",\"Eve\"]}";
 
-    /** Step 2: the event's own record is the newest. */
+    /** The event's own record is the newest. */
     record TableReserved(
             int table, List<String> guests, @Nullable String note) {
 
@@ -34,7 +38,7 @@ class AddingAVersionTest {
         }
     }
 
-    /** Step 3: what it was, and the way up and down. */
+    /** The older version, with the conversions in both directions. */
     record TableReservedV1(int table, String guest) {
 
         static TableReservedV1 of(TableReserved event) {
@@ -46,7 +50,6 @@ class AddingAVersionTest {
         }
     }
 
-    /** Step 4: two lines of the catalogue. */
     private static final EventTypes<TableReserved> CATALOGUE = new EventTypes<>(List.of(
             EventCodec.older(
                     EventType.of("table.reserved.v1", TableReserved.class),
@@ -87,6 +90,48 @@ class AddingAVersionTest {
 
         assertThat(CATALOGUE.write("table.reserved.v2", event)).asString(UTF_8).isEqualTo(json);
         assertThat(CATALOGUE.read("table.reserved.v2", json.getBytes(UTF_8))).isEqualTo(event);
+    }
+
+    /** A possible successor of {@code order.confirmed.v1}. */
+    record Confirmed(OrderId orderId, UserId userId, Money total, String shopName) {
+        Confirmed {
+            Checks.present("total", total);
+            Checks.present("shopName", shopName);
+        }
+    }
+
+    private static EventCodec<Confirmed> confirmedWithout(String field) {
+        return Catalogue.lacking("order.confirmed.v1", Confirmed.class, Map.of(field, "unknown"));
+    }
+
+    @Test
+    void a_version_that_only_lacks_a_field_is_read_with_its_placeholder_and_written_without_it() {
+        var older = confirmedWithout("shopName");
+        String example = Golden.tree("order.confirmed.v1").toString();
+
+        Confirmed read = older.read(example.getBytes(UTF_8));
+
+        assertThat(read.shopName()).isEqualTo("unknown");
+        assertThat(older.write(new Confirmed(read.orderId(), read.userId(), read.total(), "Tea & Co")))
+                .asString(UTF_8)
+                .isEqualTo(example);
+    }
+
+    @Test
+    void a_version_that_only_lacks_a_field_is_still_read_strictly() {
+        var older = confirmedWithout("shopName");
+
+        Map.of("null", "$", "[]", "$", "{} {}", "$", "{}", "$.total", "{\"orderId\":7}", "$.orderId")
+                .forEach((json, path) -> assertThatExceptionOfType(InvalidEventException.class)
+                        .isThrownBy(() -> older.read(json.getBytes(UTF_8)))
+                        .satisfies(refusal -> assertThat(refusal.path()).isEqualTo(path)));
+    }
+
+    @Test
+    void a_placeholder_cannot_replace_a_field_that_the_older_version_has() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> confirmedWithout("total"))
+                .withMessageStartingWith("order.confirmed.v1 has placeholders for [total], but lacks only [shopName]");
     }
 
     private static JsonNode json(String text) throws Exception {

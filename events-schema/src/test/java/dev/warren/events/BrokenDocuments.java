@@ -70,8 +70,8 @@ final class BrokenDocuments {
     private boolean isOptional(String path) {
         return switch (path) {
             case "$.reference", "$.locale", "$.items[0].name" -> true;
-            case "$.addressId" -> !type.name().equals("order.address-changed.v1");
-            case "$.items[0].sku" -> type.name().equals("order.items-returned.v1");
+            case "$.addressId" -> type.eventClass() != OrderEvent.AddressChanged.class;
+            case "$.items[0].sku" -> type.eventClass() == OrderEvent.ItemsReturned.class;
             default -> path.startsWith("$.tracking.");
         };
     }

@@ -19,42 +19,21 @@ class CatalogueTest {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     @Test
-    void the_catalogue_holds_the_names_of_the_contract() {
-        assertThat(Catalogue.types())
-                .extracting(EventType::name)
-                .containsExactly(
-                        "user.registered.v1",
-                        "user.updated.v1",
-                        "user.credit-limit-changed.v1",
-                        "user.erased.v1",
-                        "user.credit-reserved.v1",
-                        "user.credit-released.v1",
-                        "user.credit-refused.v1",
-                        "order.placed.v1",
-                        "order.placed.v2",
-                        "order.payment-requested.v1",
-                        "order.confirmed.v1",
-                        "order.cancelled.v1",
-                        "order.fulfilled.v1",
-                        "order.shipped.v1",
-                        "order.shipment-corrected.v1",
-                        "order.items-returned.v1",
-                        "order.address-changed.v1",
-                        "order.free-confirmed.v1",
-                        "order.free-cancelled.v1",
-                        "payment.captured.v1",
-                        "payment.declined.v1",
-                        "payment.refunded.v1",
-                        "payment.charged-back.v1",
-                        "payment.action-required.v1",
-                        "payment.settling.v1",
-                        "payment.refund-succeeded.v1",
-                        "payment.refund-failed.v1",
-                        "payment.refund-cancelled.v1",
-                        "payment.disputed.v1",
-                        "payment.dispute-closed.v1",
-                        "notification.sent.v1",
-                        "notification.failed.v1");
+    void the_catalogue_holds_exactly_the_events_that_have_a_schema() {
+        assertThat(Released.current())
+                .filteredOn(file -> file.matches(".+\\.v\\d+\\.json"))
+                .map(file -> file.replace(".json", ""))
+                .as("./warren documents drafts the schema of a new version")
+                .containsExactlyInAnyOrderElementsOf(ShopEvents.names());
+    }
+
+    @Test
+    void a_record_stands_for_all_of_its_versions() {
+        assertThat(ShopEvents.versionsOf(OrderPlaced.class))
+                .contains("order.placed.v1", "order.placed.v2")
+                .allMatch(type -> type.startsWith("order.placed.") && ShopEvents.isA(type, OrderPlaced.class));
+        assertThat(ShopEvents.isA("order.cancelled.v1", OrderPlaced.class)).isFalse();
+        assertThatIllegalArgumentException().isThrownBy(() -> ShopEvents.versionsOf(OrderEvent.class));
     }
 
     @Test

@@ -46,13 +46,15 @@ class ReleasedSchemasTest {
 
     @ParameterizedTest
     @MethodSource("current")
-    void a_schema_is_recorded_as_it_is(String file) {
+    void a_schema_is_recorded_as_it_is(String file) throws Exception {
         int next = Released.copies().getLast().change() + 1;
         assertThat(Released.currentText(file))
                 .as(
-                        "If the change is compatible, copy schemas/%1$s to released/%2$d/%1$s and append the"
-                                + " hash of the copy to released.sha256",
-                        file, next)
+                        "When %1$s is final, record it. Run the commands for several schemas in the order of their"
+                                + " names:%n(cd events-schema/src/test/resources/released && mkdir -p %2$d &&"
+                                + " cp ../../../main/resources/schemas/%1$s %2$d &&"
+                                + " echo '%3$s  %2$d/%1$s' >> released.sha256)%n",
+                        file, next, hash(Released.currentText(file)))
                 .isEqualTo(Released.newest(file).map(Copy::text).orElse("not released yet"));
     }
 
@@ -88,12 +90,12 @@ class ReleasedSchemasTest {
                 .containsExactly(
                         "order.placed.v1 $.items[].quantity changed its maximum from 10000 to 100: user-service, once"
                                 + " upgraded, cannot read earlier events in queues, dead letters and the journal."
-                                + " Add a new version instead (see the package dev.warren.events)",
+                                + " Add a new version instead (see docs/shop/change-an-event.md)",
                         "order.placed.v1 $.paymentMethod was removed: user-service, until upgraded, cannot read new"
-                                + " events. Add a new version instead (see the package dev.warren.events)",
+                                + " events. Add a new version instead (see docs/shop/change-an-event.md)",
                         "order.placed.v1 $.coupon became required: user-service, once upgraded, cannot read earlier"
                                 + " events in queues, dead letters and the journal."
-                                + " Add a new version instead (see the package dev.warren.events)");
+                                + " Add a new version instead (see docs/shop/change-an-event.md)");
     }
 
     @Test
@@ -124,7 +126,7 @@ class ReleasedSchemasTest {
         return SchemaChanges.between(released.schema(), released::definition, changed, Released::currentDefinition)
                 .stream()
                 .filter(change -> !isAnnounced(released, change))
-                .map(change -> "%s %s %s: %s. Add a new version instead (see the package dev.warren.events)"
+                .map(change -> "%s %s %s: %s. Add a new version instead (see docs/shop/change-an-event.md)"
                         .formatted(type, change.path(), change.what(), whom(change, Hearers.of(type))))
                 .toList();
     }

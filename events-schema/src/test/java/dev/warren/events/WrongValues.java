@@ -14,27 +14,25 @@ final class WrongValues {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** The amounts that may be zero, as type and path; all others may not. */
+    /** The amounts that may be zero, as type in any version and path; all others may not. */
     private static final List<String> MAY_BE_ZERO = List.of(
-            "user.credit-limit-changed.v1 $.creditLimit",
-            "user.credit-released.v1 $.amount",
-            "order.free-confirmed.v1 $.total",
-            "order.free-confirmed.v1 $.items[0].unitPrice",
-            "order.approval-requested.v1 $.total",
-            "order.approval-requested.v1 $.items[0].unitPrice",
-            "order.approval-requested.v1 $.items[1].unitPrice",
-            "order.free-cancelled.v1 $.total",
-            "order.cancelled.v1 $.total",
-            "order.confirmed.v1 $.total",
-            "order.shipped.v1 $.total",
-            "order.shipment-corrected.v1 $.total",
-            "order.items-returned.v1 $.total",
-            "order.items-returned.v1 $.refund",
-            "order.items-returned.v1 $.items[0].amount",
-            "order.placed.v1 $.items[0].unitPrice",
-            "order.placed.v1 $.items[1].unitPrice",
-            "order.placed.v2 $.items[0].unitPrice",
-            "order.placed.v2 $.items[1].unitPrice");
+            "user.credit-limit-changed $.creditLimit",
+            "user.credit-released $.amount",
+            "order.free-confirmed $.total",
+            "order.free-confirmed $.items[0].unitPrice",
+            "order.approval-requested $.total",
+            "order.approval-requested $.items[0].unitPrice",
+            "order.approval-requested $.items[1].unitPrice",
+            "order.free-cancelled $.total",
+            "order.cancelled $.total",
+            "order.confirmed $.total",
+            "order.shipped $.total",
+            "order.shipment-corrected $.total",
+            "order.items-returned $.total",
+            "order.items-returned $.refund",
+            "order.items-returned $.items[0].amount",
+            "order.placed $.items[0].unitPrice",
+            "order.placed $.items[1].unitPrice");
 
     private WrongValues() {}
 
@@ -46,7 +44,7 @@ final class WrongValues {
     /** Sums that are money, but not in this place. */
     static Stream<JsonNode> sums(EventType type, String path) {
         Stream<JsonNode> negative = Stream.of(money("-1.00", "EUR"));
-        return MAY_BE_ZERO.contains(type.name() + " " + path)
+        return MAY_BE_ZERO.contains(type.name().replaceFirst("\\.v\\d+$", "") + " " + path)
                 ? negative
                 : Stream.concat(negative, Stream.of(money("0.00", "EUR")));
     }
