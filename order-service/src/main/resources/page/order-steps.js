@@ -42,7 +42,7 @@ export function orderSteps({stored, events, emails, failures}) {
   const hasEmailEvent = events.some(({event}) => event.type.startsWith("notification."));
   for (const email of emails) {
     const {type, title = email.status, tone} = EMAILS[email.status] ?? {};
-    const published = [...steps.values()].find((it) => it.event?.data?.notificationId === email.id && it.type === type);
+    const published = [...steps.values()].find((it) => it.event?.data?.notificationId === email.id && it.title === title);
     const step = published ?? add(email.id, email === announced && !hasEmailEvent ? type : "", timeOf(email));
     const isRecorded = email.channel === "record" && email.status === "SENT";
     Object.assign(step, {email, title: isRecorded ? "Email recorded" : title, tone, service: "notification-service"});

@@ -2,8 +2,9 @@ package dev.warren.orders.feed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.edge.feed.Owners;
-import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.Catalogue;
+import dev.warren.events.ShopEvents;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class EventOwners implements Owners {
 
     static boolean isForCustomers(String type) {
-        return Catalogue.find(type).isPresent() || type.equals(ApprovalEvent.REQUESTED);
+        return Catalogue.find(type).isPresent() || ShopEvents.isA(type, ApprovalRequested.class);
     }
 
     @Override

@@ -7,6 +7,10 @@ import dev.warren.edge.feed.Selection;
 import dev.warren.edge.feed.SelectionCheck;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.EventType;
+import dev.warren.events.OrderEvent.FreeOrderCancelled;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.ShopEvents;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
@@ -27,8 +31,11 @@ import org.jspecify.annotations.Nullable;
 final class TypeFilterCheck implements SelectionCheck {
 
     /** The journal may still have these types, but the shop now publishes the ordinary ones for free orders too. */
-    private static final Map<String, String> REPLACED =
-            Map.of("order.free-confirmed.v1", "order.confirmed.v1", "order.free-cancelled.v1", "order.cancelled.v1");
+    private static final Map<String, String> REPLACED = Map.of(
+            ShopEvents.typeOf(FreeOrderConfirmed.class).name(),
+            ShopEvents.typeOf(OrderConfirmed.class).name(),
+            ShopEvents.typeOf(FreeOrderCancelled.class).name(),
+            ShopEvents.typeOf(OrderCancelled.class).name());
 
     private final JournalTypes journal;
     private final List<String> chosenVersions;

@@ -9,6 +9,8 @@ import dev.warren.edge.problem.ProblemException;
 import dev.warren.edge.security.Roles;
 import dev.warren.events.OrderId;
 import dev.warren.events.Provider;
+import dev.warren.events.ShopEvents;
+import dev.warren.events.UserEvent.CreditReleased;
 import dev.warren.messaging.UnavailableException;
 import dev.warren.orders.saga.Order;
 import dev.warren.orders.storage.OrderEvents;
@@ -39,7 +41,9 @@ import java.util.concurrent.TimeoutException;
 @ExecuteOn(TaskExecutors.BLOCKING)
 class TourController {
 
+    /** The version in which {@link #body} is written. */
     private static final String TYPE = "user.credit-released.v1";
+
     private static final int MAX_EVENTS = 100;
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
 
@@ -69,7 +73,7 @@ class TourController {
         var id = new OrderId(Ids.parse("orderId", orderId));
         Order order = orders.find(id, Optional.empty()).orElseThrow(() -> ProblemException.notFound("order", orderId));
         OrderEvents.Line release = events.of(id, Optional.empty(), MAX_EVENTS).stream()
-                .filter(it -> it.event().type().equals(TYPE))
+                .filter(it -> ShopEvents.isA(it.event().type(), CreditReleased.class))
                 .findFirst()
                 .orElseThrow(
                         () -> refusal("the credit of order %s has not been released; cancel it first".formatted(id)));

@@ -3,21 +3,26 @@ package dev.warren.orders.saga;
 import dev.warren.events.ApprovalEvent.ApprovalRequested;
 import dev.warren.events.OrderEvent;
 import dev.warren.events.OrderEvent.AddressChanged;
+import dev.warren.events.OrderEvent.FreeOrderCancelled;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
 import dev.warren.events.OrderEvent.ItemsReturned;
 import dev.warren.events.OrderEvent.OrderCancelled;
 import dev.warren.events.OrderEvent.OrderConfirmed;
 import dev.warren.events.OrderEvent.OrderFulfilled;
+import dev.warren.events.OrderEvent.OrderPlaced;
 import dev.warren.events.OrderEvent.OrderShipped;
 import dev.warren.events.OrderEvent.PaymentRequested;
 import dev.warren.events.OrderEvent.ShipmentCorrected;
 import dev.warren.events.OrderItem;
 import dev.warren.events.OrderLines;
+import dev.warren.events.ShopEvents;
 import dev.warren.events.StockUnits;
 import dev.warren.orders.saga.History.Return;
 import dev.warren.orders.saga.History.Shipment;
 import dev.warren.orders.saga.Order.Cancelled;
 import dev.warren.orders.saga.OrderInput.EarlierEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +30,34 @@ import org.jspecify.annotations.Nullable;
 /** Builds the events of an order from its state after a decision. */
 final class Events {
 
+    /**
+     * How each event of an order is built again, in whichever version it was published. The requests for approval and
+     * payment are left out, because they would start work for an order that has ended. The types that earlier releases
+     * had for free orders become the ordinary ones.
+     */
+    static final Map<Class<?>, Rebuild> REBUILDS = Map.ofEntries(
+            row(OrderPlaced.class, (order, _) -> Optional.of(order.purchase().placed())),
+            row(ApprovalRequested.class, (_, _) -> Optional.empty()),
+            row(PaymentRequested.class, (_, _) -> Optional.empty()),
+            row(OrderConfirmed.class, (order, _) -> Optional.of(confirmed(order))),
+            row(FreeOrderConfirmed.class, (order, _) -> Optional.of(confirmed(order))),
+            row(OrderCancelled.class, (order, _) -> cancelledAgain(order)),
+            row(FreeOrderCancelled.class, (order, _) -> cancelledAgain(order)),
+            row(OrderFulfilled.class, (order, _) -> Optional.of(fulfilled(order))),
+            row(AddressChanged.class, (order, _) -> Optional.of(addressChanged(order))),
+            row(OrderShipped.class, Events::shippedAgain),
+            row(ShipmentCorrected.class, Events::correctedAgain),
+            row(ItemsReturned.class, Events::returnedAgain));
+
+    interface Rebuild {
+        Optional<OrderEvent> of(Order order, long sequence);
+    }
+
     private Events() {}
+
+    private static Map.Entry<Class<?>, Rebuild> row(Class<?> event, Rebuild rebuild) {
+        return Map.entry(event, rebuild);
+    }
 
     /** Charges stay out of the items, because an approver such as a stock service would take them for articles. */
     static ApprovalRequested approvalRequested(Purchase order) {
@@ -134,38 +166,37 @@ final class Events {
         return new AddressChanged(it.id(), it.purchase().userId(), Objects.requireNonNull(it.addressId()));
     }
 
-    /**
-     * Builds an earlier event again, with the order's present address, tracking and stock counts. Leaves out a
-     * correction that a later one has replaced, and the requests for approval and payment, which would start work for
-     * an order that has ended. The types that earlier releases had for free orders become the ordinary ones.
-     */
+    /** Builds an earlier event again, with the order's present address, tracking and stock counts. */
     static Optional<OrderEvent> again(Order order, EarlierEvent earlier) {
-        History history = order.history();
-        return switch (earlier.type()) {
-            case "order.placed.v1", "order.placed.v2" ->
-                Optional.of(order.purchase().placed());
-            case "order.confirmed.v1", "order.free-confirmed.v1" -> Optional.of(confirmed(order));
-            case "order.fulfilled.v1" -> Optional.of(fulfilled(order));
-            case "order.cancelled.v1", "order.free-cancelled.v1" ->
-                order instanceof Cancelled it ? Optional.of(cancelled(it)) : Optional.empty();
-            case "order.address-changed.v1" -> Optional.of(addressChanged(order));
-            case "order.shipped.v1" ->
-                history.shipments().stream()
-                        .filter(it -> it.sequence() == earlier.sequence())
-                        .findFirst()
-                        .map(it -> shipped(order, it));
-            case "order.shipment-corrected.v1" ->
-                history.shipments().stream()
-                        .filter(it -> it.correctedSequence() == earlier.sequence())
-                        .findFirst()
-                        .map(it -> corrected(order, it));
-            case "order.items-returned.v1" ->
-                history.returns().stream()
-                        .filter(it -> it.sequence() == earlier.sequence())
-                        .findFirst()
-                        .map(it -> returned(order, it));
-            default -> Optional.empty();
-        };
+        return ShopEvents.find(earlier.type())
+                .map(type -> REBUILDS.get(type.eventClass()))
+                .flatMap(rebuild -> rebuild.of(order, earlier.sequence()));
+    }
+
+    private static Optional<OrderEvent> cancelledAgain(Order order) {
+        return order instanceof Cancelled it ? Optional.of(cancelled(it)) : Optional.empty();
+    }
+
+    private static Optional<OrderEvent> shippedAgain(Order order, long sequence) {
+        return order.history().shipments().stream()
+                .filter(it -> it.sequence() == sequence)
+                .findFirst()
+                .map(it -> shipped(order, it));
+    }
+
+    /** Leaves out a correction that a later one has replaced. */
+    private static Optional<OrderEvent> correctedAgain(Order order, long sequence) {
+        return order.history().shipments().stream()
+                .filter(it -> it.correctedSequence() == sequence)
+                .findFirst()
+                .map(it -> corrected(order, it));
+    }
+
+    private static Optional<OrderEvent> returnedAgain(Order order, long sequence) {
+        return order.history().returns().stream()
+                .filter(it -> it.sequence() == sequence)
+                .findFirst()
+                .map(it -> returned(order, it));
     }
 
     /** Without a shipment or a return, all units of an order move together, and its events need no counts. */

@@ -4,13 +4,19 @@ import dev.warren.edge.discovery.LiveInstances;
 import dev.warren.edge.problem.Codes;
 import dev.warren.edge.problem.ProblemException;
 import dev.warren.events.OrderEvent.ItemsReturned;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderFulfilled;
 import dev.warren.events.OrderEvent.OrderShipped;
 import dev.warren.events.OrderEvent.ShipmentCorrected;
+import dev.warren.events.ShopEvents;
 import dev.warren.messaging.registry.Instance;
 import dev.warren.orders.saga.Approvals;
+import io.micronaut.context.annotation.Property;
 import io.micronaut.http.HttpStatus;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses an event that a service would miss because it is too old to consume it. An approver would then miscount its
@@ -23,19 +29,32 @@ import java.util.List;
 @Singleton
 public final class ConsumerCheck {
 
-    private static final String SHIPPED = "order.shipped.v1";
-    private static final String RETURNED = "order.items-returned.v1";
-    private static final String FULFILLED = "order.fulfilled.v1";
-
     /** Every release of the shop's services consumes it, so an instance without it has not reported its types. */
-    private static final String CANCELLED = "order.cancelled.v1";
+    private static final Set<String> CANCELLED = ShopEvents.versionsOf(OrderCancelled.class);
+
+    private static final Set<String> FULFILLED = ShopEvents.versionsOf(OrderFulfilled.class);
 
     private final LiveInstances instances;
     private final Approvals approvals;
+    private final String shipped;
+    private final String returned;
 
-    ConsumerCheck(LiveInstances instances, Approvals approvals) {
+    ConsumerCheck(
+            LiveInstances instances,
+            Approvals approvals,
+            @Property(name = "messaging.versions") @Nullable List<String> versions) {
         this.instances = instances;
         this.approvals = approvals;
+        List<String> chosen = versions == null ? List.of() : versions;
+        shipped = publishedVersion(OrderShipped.class, chosen);
+        returned = publishedVersion(ItemsReturned.class, chosen);
+    }
+
+    private static String publishedVersion(Class<?> event, List<String> chosen) {
+        return chosen.stream()
+                .filter(type -> ShopEvents.isA(type, event))
+                .findFirst()
+                .orElse(ShopEvents.typeOf(event).name());
     }
 
     /**
@@ -44,17 +63,17 @@ public final class ConsumerCheck {
      */
     public void requireConsumers(Object event) {
         if (event instanceof OrderShipped || event instanceof ShipmentCorrected) {
-            requireCurrent(instances.of("notification-service"), CANCELLED, SHIPPED);
+            requireCurrent(instances.of("notification-service"), CANCELLED, shipped);
         }
         if (event instanceof OrderShipped it && it.units().articles().stream().anyMatch(units -> units.open() > 0)) {
-            requireApprovers(SHIPPED);
+            requireApprovers(shipped);
         }
         if (event instanceof ItemsReturned it) {
             if (it.items().stream().anyMatch(units -> units.sku() != null && (it.restock() || !units.shipped()))) {
-                requireApprovers(RETURNED);
+                requireApprovers(returned);
             }
             if (it.refund().isPositive()) {
-                requireCurrent(running("payment-service", RETURNED), CANCELLED, RETURNED);
+                requireCurrent(running("payment-service", returned), CANCELLED, returned);
             }
         }
     }
@@ -76,11 +95,11 @@ public final class ConsumerCheck {
         return live;
     }
 
-    /** @param sign a type whose consumers need the new type too */
-    private static void requireCurrent(List<Instance> live, String sign, String type) {
+    /** @param sign the versions of an event whose consumers need the new type too */
+    private static void requireCurrent(List<Instance> live, Set<String> sign, String type) {
         for (Instance instance : live) {
             List<String> consumed = instance.profile().consumes();
-            if (consumed.contains(sign) && !consumed.contains(type)) {
+            if (consumed.stream().anyMatch(sign::contains) && !consumed.contains(type)) {
                 throw new ProblemException(
                         HttpStatus.CONFLICT,
                         "CONSUMER_OUTDATED",

@@ -97,6 +97,15 @@ class EventsTest {
     }
 
     @Test
+    void every_event_of_an_order_has_a_rule_for_a_restore() {
+        assertThat(ShopEvents.types())
+                .filteredOn(type -> type.exchange().equals("order.events"))
+                .allSatisfy(type -> assertThat(Events.REBUILDS.containsKey(type.eventClass()))
+                        .as("add a row for %s to Events.REBUILDS", type.name())
+                        .isTrue());
+    }
+
+    @Test
     void after_a_lost_broker_each_step_is_published_again_except_a_replaced_correction() {
         var order = DrivenOrder.confirmed(TAXED_LINES);
         order.submit(new ChangeAddress(ORDER, new UUID(0, 9)));

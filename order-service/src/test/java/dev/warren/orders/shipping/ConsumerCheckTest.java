@@ -51,7 +51,8 @@ class ConsumerCheckTest {
             free return      | payment-service      | old        | 202
             """)
     void a_step_is_refused_if_a_service_would_miss_it(String step, String service, String condition, int status) {
-        var check = new ConsumerCheck(() -> instances(service, condition), new Approvals("stock", Duration.ofDays(1)));
+        var approvals = new Approvals("stock", Duration.ofDays(1));
+        var check = new ConsumerCheck(() -> instances(service, condition), approvals, null);
         int actual = 202;
         try {
             check.requireConsumers(event(step));

@@ -2,6 +2,9 @@ package dev.warren.system.restore;
 
 import static dev.warren.system.restore.AfterRestore.ORDERS;
 
+import dev.warren.events.PaymentEvent;
+import dev.warren.events.PaymentStep;
+import dev.warren.events.ShopEvents;
 import dev.warren.system.replay.StoredMessage;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,15 +24,15 @@ record LostWork(Instant restoredTo, Set<String> restored, ServiceDatabase orders
     private static final Duration TIMELINE = Duration.ofDays(1);
 
     /** What payment-service does not publish again when an order repeats its request. */
-    private static final Set<String> PAYMENT_NEWS = Set.of(
-            "payment.action-required.v1",
-            "payment.settling.v1",
-            "payment.charged-back.v1",
-            "payment.refund-succeeded.v1",
-            "payment.refund-failed.v1",
-            "payment.refund-cancelled.v1",
-            "payment.disputed.v1",
-            "payment.dispute-closed.v1");
+    private static final Set<String> PAYMENT_NEWS = ShopEvents.versionsOf(
+            PaymentStep.ActionRequired.class,
+            PaymentStep.PaymentSettling.class,
+            PaymentEvent.PaymentChargedBack.class,
+            PaymentStep.RefundSucceeded.class,
+            PaymentStep.RefundFailed.class,
+            PaymentStep.RefundCancelled.class,
+            PaymentStep.PaymentDisputed.class,
+            PaymentStep.DisputeClosed.class);
 
     boolean includes(StoredMessage message, String queue) throws SQLException {
         boolean isForRestoredOrders = restored.contains(ORDERS) && queue.startsWith(ORDERS + ".");

@@ -3,6 +3,8 @@ package dev.warren.system.restore;
 import static dev.warren.system.restore.AfterRestore.NOTIFICATIONS;
 import static dev.warren.system.restore.AfterRestore.ORDERS;
 
+import dev.warren.events.NotificationEvent.NotificationSent;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Headers;
 import dev.warren.internal.consume.SagaOrigin;
 import dev.warren.internal.support.Versions;
@@ -105,7 +107,7 @@ final class MissedEvents {
             return;
         }
         hasEarlierEvent |= at.isBefore(lost.restoredTo());
-        if (event.type().equals("notification.sent.v1") && !at.isBefore(emailsSince)) {
+        if (ShopEvents.isA(event.type(), NotificationSent.class) && !at.isBefore(emailsSince)) {
             LostWork.subject(event).ifPresent(sentEmails::add);
         }
         // A queue is bound to a type, and to the wildcard for its versions.

@@ -2,7 +2,12 @@ package dev.warren.system.topology;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.warren.internal.support.Participant;
+import dev.warren.events.OrderEvent.FreeOrderCancelled;
+import dev.warren.events.OrderEvent.FreeOrderConfirmed;
+import dev.warren.events.OrderEvent.OrderCancelled;
+import dev.warren.events.OrderEvent.OrderConfirmed;
+import dev.warren.events.ShopEvents;
+import dev.warren.internal.support.Versions;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.management.ManagementApi;
 import dev.warren.local.management.ManagementApi.BindingView;
@@ -21,10 +26,13 @@ import java.util.stream.Stream;
 public final class FreeOrderBindings {
 
     private static final String CODE = "RETIRED_EVENT";
-    private static final String EXCHANGE = Participant.exchangeOf("order.confirmed.v1");
+    private static final String EXCHANGE = ShopEvents.typeOf(OrderConfirmed.class).exchange();
 
-    static final Map<String, String> ORDINARY_TYPES = new TreeMap<>(
-            Map.of("order.free-confirmed.v1", "order.confirmed.v1", "order.free-cancelled.v1", "order.cancelled.v1"));
+    static final Map<String, String> ORDINARY_TYPES = new TreeMap<>(Map.of(
+            ShopEvents.typeOf(FreeOrderConfirmed.class).name(),
+            ShopEvents.typeOf(OrderConfirmed.class).name(),
+            ShopEvents.typeOf(FreeOrderCancelled.class).name(),
+            ShopEvents.typeOf(OrderCancelled.class).name()));
 
     private FreeOrderBindings() {}
 
@@ -92,8 +100,13 @@ public final class FreeOrderBindings {
 
     private static Stream<String> unpaired(Collection<String> keys) {
         return ORDINARY_TYPES.entrySet().stream()
-                .filter(pair -> receives(keys, pair.getKey()) && !receives(keys, pair.getValue()))
+                .filter(pair -> receives(keys, pair.getKey()) && !receivesAnyVersion(keys, pair.getValue()))
                 .map(pair -> pair.getKey() + " but not " + pair.getValue());
+    }
+
+    /** The definitions are imported before a new version is rolled out, so a consumer may still have the older one. */
+    private static boolean receivesAnyVersion(Collection<String> keys, String type) {
+        return ShopEvents.names().stream().anyMatch(it -> Versions.areSameEvent(it, type) && receives(keys, it));
     }
 
     /** Applies the rules of a topic exchange, because a team may have bound a pattern such as {@code *.free-confirmed.#}. */

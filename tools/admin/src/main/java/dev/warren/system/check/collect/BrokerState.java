@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.Definitions;
 import dev.warren.internal.support.Participant;
 import dev.warren.local.management.ManagementApi;
@@ -37,7 +38,7 @@ final class BrokerState {
         if (!hasApprovalExchange(system)) {
             // A shop without approvers may keep the definitions of an earlier release.
             expected.removeIf(it -> it.exchange().equals(ApprovalAnswers.EXCHANGE)
-                    || it.routingKey().equals(ApprovalEvent.REQUESTED));
+                    || ShopEvents.isA(it.routingKey(), ApprovalEvent.ApprovalRequested.class));
         }
         return new Broker(queues(system), bindings, expected);
     }

@@ -92,7 +92,7 @@ final class Journal {
             Instant time = Instant.parse(message.attribute("time").orElse(""));
             if (ApprovalAnswers.TYPES.contains(type)) {
                 String code =
-                        type.equals(ApprovalEvent.REFUSED) ? data.path("code").asText() : null;
+                        ShopEvents.isA(type, ApprovalEvent.ApprovalRefused.class) ? data.path("code").asText() : null;
                 return Optional.of(Event.ofApprover(
                         UUID.fromString(id),
                         type,

@@ -1,5 +1,6 @@
 package dev.warren.system.check.collect;
 
+import dev.warren.internal.support.Versions;
 import dev.warren.system.check.Evidence.Broker.Binding;
 import dev.warren.system.check.Traffic.Event;
 import java.time.Instant;
@@ -70,7 +71,7 @@ record Upgrade(String service, Instant at) {
     boolean missed(Event event) {
         Change change = CHANGES.get(service);
         return change != null
-                && change.consumes().equals(event.type())
+                && Versions.areSameEvent(change.consumes(), event.type())
                 && event.at().isBefore(at);
     }
 }
