@@ -106,7 +106,10 @@ class ManualTest {
 
     @Test
     void every_event_is_in_the_table() throws IOException {
-        assertThat(text("docs/shop/events.md")).contains(ShopEvents.names());
+        assertThat(text("docs/shop/events.md"))
+                .contains(ShopEvents.types().stream()
+                        .map(type -> ShopEvents.newest(type).name())
+                        .toList());
     }
 
     private static void assertResolves(String link, String page) throws IOException {

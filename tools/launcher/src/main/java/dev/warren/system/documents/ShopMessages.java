@@ -15,6 +15,10 @@ import dev.warren.internal.requests.RegistryEvent;
 import dev.warren.internal.support.Participant;
 import dev.warren.system.topology.ApprovalAnswers;
 import dev.warren.system.topology.SystemTopology;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.TreeSet;
 
 /** Supplies the shop's events and requests, and the services that publish and consume them, to {@link AsyncApi}. */
@@ -22,13 +26,15 @@ public final class ShopMessages {
 
     private final ObjectNode document = Yaml.read(ShopMessages.class.getResource("asyncapi-base.yaml"));
     private final AsyncApi api = new AsyncApi(document);
-    private final EventSchemas schemas = new EventSchemas(document.withObject("/components/schemas"));
+    private final EventSchemas schemas;
 
-    private ShopMessages() {}
+    private ShopMessages(Path resources) {
+        schemas = new EventSchemas(document.withObject("/components/schemas"), resources);
+    }
 
     /** Returns the AsyncAPI document as YAML. The output is deterministic. */
-    public static String asyncApi() {
-        return Yaml.write(new ShopMessages().complete());
+    public static String asyncApi(Path project) {
+        return Yaml.write(new ShopMessages(project.resolve(DocumentsCommand.EVENT_RESOURCES)).complete());
     }
 
     private ObjectNode complete() {
@@ -63,7 +69,7 @@ public final class ShopMessages {
                 schema.get("title").asText(),
                 schema.get("description").asText() + note,
                 "event",
-                EventSchemas.example(type));
+                schemas.example(type));
         api.message(type, api.reference(EventSchemas.COMPONENTS + type), documentation);
     }
 
@@ -138,9 +144,11 @@ public final class ShopMessages {
         private static final String COMPONENTS = "#/components/schemas/";
 
         private final ObjectNode schemas;
+        private final Path resources;
 
-        EventSchemas(ObjectNode schemas) {
+        EventSchemas(ObjectNode schemas, Path resources) {
             this.schemas = schemas;
+            this.resources = resources;
         }
 
         void addShared(String common) {
@@ -151,16 +159,27 @@ public final class ShopMessages {
         }
 
         ObjectNode add(String type) {
-            ObjectNode schema =
-                    (ObjectNode) worded(Yaml.read(EventSchemas.class.getResource("/schemas/" + type + ".json")));
+            ObjectNode schema = (ObjectNode) worded(read("schemas/" + type + ".json"));
             schema.remove("$schema");
             schema.remove("$id");
             schemas.set(type, schema);
             return schema;
         }
 
-        static JsonNode example(String type) {
-            return Yaml.read(EventSchemas.class.getResource("/examples/" + type + ".json"));
+        JsonNode example(String type) {
+            return read("examples/" + type + ".json");
+        }
+
+        /** A new draft is not on the class path yet, and the registry's files are only there. */
+        private ObjectNode read(String name) {
+            Path source = resources.resolve(name);
+            try {
+                return Files.exists(source)
+                        ? Yaml.read(Files.readString(source))
+                        : Yaml.read(EventSchemas.class.getResource("/" + name));
+            } catch (IOException e) {
+                throw new UncheckedIOException(source + " cannot be read", e);
+            }
         }
 
         private static JsonNode worded(JsonNode node) {

@@ -27,12 +27,12 @@ class DocumentsTest {
 
     @Test
     void the_asyncapi_document_is_the_generated_one() throws IOException {
-        assertUpToDate(DocumentsCommand.ASYNCAPI, ShopMessages.asyncApi());
+        assertUpToDate(DocumentsCommand.ASYNCAPI, ShopMessages.asyncApi(PROJECT));
     }
 
     @Test
     void every_event_has_a_publisher_in_the_asyncapi_document() {
-        assertThat(found("\\.says\\.([a-z0-9.-]+)", ShopMessages.asyncApi())).containsAll(ShopEvents.names());
+        assertThat(found("\\.says\\.([a-z0-9.-]+)", ShopMessages.asyncApi(PROJECT))).containsAll(ShopEvents.names());
     }
 
     @Test
@@ -76,7 +76,7 @@ class DocumentsTest {
 
     @Test
     void no_document_lists_the_constant_for_the_values_of_later_releases() {
-        assertThat(OpenApi.text() + ShopMessages.asyncApi())
+        assertThat(OpenApi.text() + ShopMessages.asyncApi(PROJECT))
                 .contains("BY_STAFF")
                 .doesNotContain("UNRECOGNIZED");
     }
