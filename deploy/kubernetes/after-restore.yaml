@@ -1,18 +1,5 @@
-# Prepares restored databases and the broker for the start of the services. It is part of no overlay. To restore a shop:
-#
-# 1. Stop the shop's services and your added services, and wait until their pods are gone:
-#      kubectl -n warren scale deployment --replicas=0 order-service user-service payment-service notification-service
-# 2. Recover the cluster "postgres" (https://cloudnative-pg.io/documentation/current/recovery/), and note the time to
-#    which it was recovered. In an empty namespace, restore the Secrets first, and apply the overlay with "replicas: 0"
-#    for the four services, so that the Job "setup" creates the queues. A new broker also needs your listeners again.
-# 3. Below, replace TIME, and the image with that of your Job "setup". If each service has its own database server,
-#    change the URLs, and name the restored services with --only. Run the Job, and repeat it if it fails:
-#      kubectl replace --force -f deploy/kubernetes/after-restore.yaml
-#      kubectl -n warren logs -f job/after-restore
-# 4. When it has printed "Now start the services", apply the overlay with its usual replicas. Then repair what was lost,
-#    as docs/operations/backup.md describes.
-#
-# In a drill, start no service on the restored copy, because it would charge and notify real customers.
+# Prepares restored databases and the broker for the start of the services. It is part of no overlay.
+# Before you run it, read docs/operations/backup.md#restore-on-kubernetes.
 apiVersion: batch/v1
 kind: Job
 metadata:

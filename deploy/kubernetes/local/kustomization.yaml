@@ -1,9 +1,5 @@
 # For kind, minikube or Docker Desktop: one instance of each component, and a mail server that only captures email.
-# Follow the steps for Kubernetes in docs/operations/deployment.md, with these differences:
-# - You need no ingress controller, certificate, settings.env or keys of Stripe. Add settings to the literals below.
-# - Build the images with "images=warren version=local" and without --push. Load them with "kind load docker-image" or
-#   "minikube image load".
-# - Run "kubectl -n warren port-forward service/order-service 8080", and open http://localhost:8080.
+# The steps are in docs/operations/deployment.md#try-it-in-a-local-cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: warren
