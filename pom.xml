@@ -450,6 +450,7 @@
                 <module>examples/saga</module>
                 <module>examples/spring-boot</module>
                 <module>examples/micronaut</module>
+                <module>examples/micronaut-rabbitmq</module>
                 <module>examples/loyalty</module>
                 <module>examples/stock</module>
                 <module>examples/forwarder</module>

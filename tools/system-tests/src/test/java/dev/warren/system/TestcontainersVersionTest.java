@@ -14,7 +14,7 @@ class TestcontainersVersionTest {
     private static final Path PROJECT = Path.of("../..");
 
     @ParameterizedTest
-    @ValueSource(strings = {"examples/micronaut", "examples/loyalty", "examples/stock"})
+    @ValueSource(strings = {"examples/micronaut", "examples/micronaut-rabbitmq", "examples/loyalty", "examples/stock"})
     void a_micronaut_template_names_the_version_of_the_test_kit(String template) throws IOException {
         String version = Pattern.compile("<testcontainers.version>(.+?)<")
                 .matcher(Files.readString(PROJECT.resolve("pom.xml")))

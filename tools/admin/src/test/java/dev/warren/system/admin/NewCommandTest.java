@@ -107,7 +107,7 @@ class NewCommandTest {
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", taken)).hasMessageContaining("is not empty");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "cobol", folder.resolve("new")))
                 .hasMessageContaining(
-                        "forwarder, loyalty, micronaut, node, node-requests, plain-java, python, saga, spring-boot, stock but was cobol");
+                        "forwarder, loyalty, micronaut, micronaut-rabbitmq, node, node-requests, plain-java, python, saga, spring-boot, stock but was cobol");
         assertThatThrownBy(() -> NewCommand.write(EXAMPLES, "node", folder.resolve("My Service")))
                 .hasMessageContaining("but was My Service");
         assertThat(folder).isDirectoryContaining(path -> path.endsWith("taken"));
