@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.console.WarrenConsole;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
@@ -15,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/** The running service: its handler, its readiness check and its console. */
+/** The running service: its handler, its health probes, its metrics and its console. */
 public record Main(HikariDataSource database, Warren warren, HttpServer server) implements AutoCloseable {
 
     public static void main(String[] arguments) throws InterruptedException, IOException {
@@ -34,8 +36,10 @@ public record Main(HikariDataSource database, Warren warren, HttpServer server) 
         database.setJdbcUrl(settings.get("DATASOURCES_DEFAULT_URL", "jdbc:postgresql://localhost/postgres"));
         database.setUsername(settings.get("DATASOURCES_DEFAULT_USERNAME", "postgres"));
         database.setPassword(settings.get("DATASOURCES_DEFAULT_PASSWORD", "postgres"));
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Warren warren = webhooks.addTo(Warren.service("forwarder"))
                 .database(database)
+                .meterRegistry(meters)
                 .set("messaging.migrations.username", settings.get("MESSAGING_MIGRATIONS_USERNAME", database.getUsername()))
                 .set("messaging.migrations.password", settings.get("MESSAGING_MIGRATIONS_PASSWORD", database.getPassword()))
                 .broker(settings.get("BROKER_URI", "amqp://localhost"))
@@ -44,6 +48,18 @@ public record Main(HikariDataSource database, Warren warren, HttpServer server) 
         server.createContext("/health/readiness", http -> {
             try (http) {
                 http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);
+            }
+        });
+        server.createContext("/health/liveness", http -> {
+            try (http) {
+                http.sendResponseHeaders(warren.isAlive() ? 200 : 503, -1);
+            }
+        });
+        server.createContext("/prometheus", http -> {
+            try (http) {
+                http.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+                http.sendResponseHeaders(200, 0);
+                http.getResponseBody().write(meters.scrape().getBytes(UTF_8));
             }
         });
         // Without a password, the console admits only the shop: its page, and the link there unless it is secured.

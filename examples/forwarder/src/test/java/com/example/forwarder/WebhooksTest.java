@@ -108,6 +108,8 @@ class WebhooksTest {
             String list = "/warren/api/dead-letters";
             JsonNode letters = await().atMost(1, MINUTES)
                     .until(() -> console.get(list, login(PASSWORD)).json(200).get("items"), it -> it.size() == 1);
+            assertEquals(200, console.get("/health/liveness").status());
+            assertTrue(console.get("/prometheus").text().contains("warren_outbox_pending"));
             assertEquals(401, console.get(list).status());
             assertEquals(401, console.get(list, login("wrong")).status());
 

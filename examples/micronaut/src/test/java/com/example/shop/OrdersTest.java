@@ -51,6 +51,10 @@ class OrdersTest {
                 assertTrue(new String(groups.readAllBytes(), UTF_8).contains("no pen"));
             }
 
+            try (var metrics = application.getURI().resolve("/prometheus").toURL().openStream()) {
+                assertTrue(new String(metrics.readAllBytes(), UTF_8).contains("warren_outbox_pending"));
+            }
+
             orders.restock("pen");
 
             await().atMost(1, MINUTES).until(orders::parcels, List.of(book, pen)::equals);

@@ -6,6 +6,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.messaging.database.Sql;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.SQLException;
@@ -21,10 +24,13 @@ public final class Main {
                 environment.getOrDefault("DATASOURCES_DEFAULT_URL", "jdbc:postgresql://localhost/postgres"),
                 environment.getOrDefault("MESSAGING_MIGRATIONS_USERNAME", "postgres"),
                 environment.getOrDefault("MESSAGING_MIGRATIONS_PASSWORD", "postgres"));
+        // Warren records its metrics in Micrometer's global registry by default.
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Metrics.addRegistry(meters);
         var service = new Shop(database, environment.getOrDefault("BROKER_URI", "amqp://localhost"));
         int port = Integer.parseInt(environment.getOrDefault("MICRONAUT_SERVER_PORT", "8080"));
         var server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-        server.createContext("/", http -> route(service, http));
+        server.createContext("/", http -> route(service, meters, http));
         server.start();
         service.warren.registry().announce("127.0.0.1", port, "1.0", List.of());
         Runtime.getRuntime().addShutdownHook(new Thread(service.warren::stop));
@@ -42,7 +48,7 @@ public final class Main {
         return pool;
     }
 
-    private static void route(Shop service, HttpExchange http) throws IOException {
+    private static void route(Shop service, PrometheusMeterRegistry meters, HttpExchange http) throws IOException {
         var uri = http.getRequestURI();
         String[] query = uri.getQuery() == null ? new String[0] : uri.getQuery().split("=", 2);
         try {
@@ -51,6 +57,8 @@ public final class Main {
                 case "POST /shelf?item" -> answer(http, 200, service.restock(query[1]));
                 case "GET /parcels" -> answer(http, 200, service.parcels());
                 case "GET /health/readiness" -> answer(http, service.warren.isReady() ? 200 : 503, "{}");
+                case "GET /health/liveness" -> answer(http, service.warren.isAlive() ? 200 : 503, "{}");
+                case "GET /prometheus" -> answer(http, 200, meters.scrape().stripTrailing());
                 default -> answer(http, 404, "Use POST /orders?item=, POST /shelf?item= or GET /parcels");
             }
         } catch (SQLException | RuntimeException e) {

@@ -1,15 +1,20 @@
 package com.example.shop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpServer;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.Warren;
 import dev.warren.console.WarrenConsole;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Starts the service, places three orders, and serves the console and a readiness probe. */
+/** Starts the service, places three orders, and serves the console, the health probes and the metrics. */
 public final class Main {
 
     public static void main(String[] arguments) throws Exception {
@@ -18,6 +23,9 @@ public final class Main {
         database.setJdbcUrl(environment.getOrDefault("DATASOURCES_DEFAULT_URL", "jdbc:postgresql://localhost/postgres"));
         database.setUsername(environment.getOrDefault("MESSAGING_MIGRATIONS_USERNAME", "postgres"));
         database.setPassword(environment.getOrDefault("MESSAGING_MIGRATIONS_PASSWORD", "postgres"));
+        // Warren records its metrics in Micrometer's global registry by default.
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Metrics.addRegistry(meters);
         Warren warren = Shop.start(database, environment.getOrDefault("BROKER_URI", "amqp://localhost"));
         // The participants are in this service, and receive nothing until its queue exists.
         warren.awaitBroker(Duration.ofMinutes(1));
@@ -32,6 +40,18 @@ public final class Main {
         server.createContext("/health/readiness", http -> {
             try (http) {
                 http.sendResponseHeaders(warren.isReady() ? 200 : 503, -1);
+            }
+        });
+        server.createContext("/health/liveness", http -> {
+            try (http) {
+                http.sendResponseHeaders(warren.isAlive() ? 200 : 503, -1);
+            }
+        });
+        server.createContext("/prometheus", http -> {
+            try (http) {
+                http.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+                http.sendResponseHeaders(200, 0);
+                http.getResponseBody().write(meters.scrape().getBytes(UTF_8));
             }
         });
         server.start();

@@ -1,6 +1,7 @@
 package com.example.stock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.warren.local.TestDatabase;
 import dev.warren.local.TestTokens;
@@ -27,6 +28,7 @@ class SampleArticlesTest {
             assertEquals("", refusalOf(open, broker, "sku-1"));
             open.set("book", 10_000).json(200);
             assertEquals(200, open.deliver("sku-2", "note-1", 1));
+            assertTrue(open.http().get("/prometheus").text().contains("warren_outbox_pending"));
         }
 
         Map<String, Object> security =
@@ -34,6 +36,8 @@ class SampleArticlesTest {
         try (var secured = Instance.start(database, broker, security)) {
             assertEquals(List.of("book"), secured.http().get("/articles").json(200).findValuesAsText("sku"));
             assertEquals(404, secured.http().get("/articles/TEA").status());
+            assertEquals(401, secured.http().get("/prometheus").status());
+            assertEquals(404, secured.http().get("/metrics").status());
             assertEquals("unknown-article", refusalOf(secured, broker, "sku-1"));
             assertEquals("unknown-article", refusalOf(secured, broker, "sku-2"));
             assertEquals("unknown-article", refusalOf(secured, broker, "sku-42"));
