@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Drafts the schema and the example of a new event version from the version before it. Never overwrites a file. */
+/** Drafts the schema and the example of a new event, or of a new version. Never overwrites a file. */
 final class EventDrafts {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,18 +30,24 @@ final class EventDrafts {
      * Returns the files that it has written.
      *
      * @param resources the folder that contains {@code schemas} and {@code examples}
-     * @throws LocalException {@code NO_EARLIER_VERSION} if a file is missing for the first version of an event
+     * @throws LocalException {@code NO_EARLIER_VERSION} if a file is missing for the oldest of several versions
      */
     static List<Path> write(Path resources, List<EventType> types) throws IOException {
         var written = new ArrayList<Path>();
         for (EventType type : types) {
             Path schema = file(resources, "schemas", type);
-            if (!Files.exists(schema)) {
+            boolean isNewEvent = types.stream()
+                    .noneMatch(it -> !it.equals(type) && it.eventClass().equals(type.eventClass()));
+            if (!Files.exists(schema) && isNewEvent) {
+                written.add(save(schema, NewEventDraft.schema(type), new DefaultPrettyPrinter.NopIndenter()));
+            } else if (!Files.exists(schema)) {
                 JsonNode earlier = JSON.readTree(Files.readString(file(resources, "schemas", before(type, types, schema))));
                 written.add(save(schema, SchemaDraft.of(type, earlier), new DefaultPrettyPrinter.NopIndenter()));
             }
             Path example = file(resources, "examples", type);
-            if (!Files.exists(example)) {
+            if (!Files.exists(example) && isNewEvent) {
+                written.add(save(example, NewEventDraft.example(type), LINES));
+            } else if (!Files.exists(example)) {
                 EventType earlier = before(type, types, example);
                 Object upcast =
                         ShopEvents.read(earlier.name(), Files.readAllBytes(file(resources, "examples", earlier)));
@@ -62,7 +68,7 @@ final class EventDrafts {
                 .orElseThrow(() -> new LocalException(
                         "NO_EARLIER_VERSION",
                         ("%s is missing, and Catalogue has no earlier version of %s from which to draft it. Register"
-                                        + " the earlier version. For a new event, copy the file of a similar one.")
+                                        + " the earlier version.")
                                 .formatted(missing, type.name())));
     }
 

@@ -56,6 +56,25 @@ class EventDraftsTest {
                 .hasMessageContaining("no earlier version of order.placed.v1");
     }
 
+    record ReviewPassed(OrderId orderId, @Nullable String reviewer) {}
+
+    record ReviewFailed(OrderId orderId, String reviewer) {}
+
+    @Test
+    void a_new_event_is_drafted_from_its_record_and_the_other_examples() throws IOException {
+        Path schema = Files.createDirectory(resources.resolve("schemas")).resolve("user.review-passed.v1.json");
+        Path example = Files.createDirectory(resources.resolve("examples")).resolve("user.review-passed.v1.json");
+        var passed = new EventType("user.review-passed.v1", ReviewPassed.class, "x", URI.create("urn:a"), false);
+        var failed = new EventType("user.review-failed.v1", ReviewFailed.class, "x", URI.create("urn:b"), false);
+
+        assertThat(EventDrafts.write(resources, List.of(passed))).containsExactly(schema, example);
+
+        assertThat(Files.readString(schema)).contains("Review passed", "common#/$defs/orderId", "reviewer");
+        assertThat(Files.readString(example)).contains("orderId").doesNotContain("reviewer");
+        assertThatThrownBy(() -> EventDrafts.write(resources, List.of(failed)))
+                .hasMessageContaining("no example has a value for the field reviewer");
+    }
+
     record Fee(Money amount, int units, TaxRate rate) {}
 
     record Next(OrderId orderId, Channel sentBy, @Nullable List<Fee> fees) {}
