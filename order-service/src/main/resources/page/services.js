@@ -1,11 +1,11 @@
-// The Services view: each service's instances, backlog and pause, the queues, and the simulated provider.
+// The Services view.
 import {toolLinks} from "./account.js";
 import {api, atInstance, tryGet} from "./api.js";
 import {approversCard, readApprovers} from "./approvers.js";
-import {ask} from "./console/dialog.js";
+import {ask, inform} from "./console/dialog.js";
 import {h} from "./console/dom.js";
 import {duration, number, plural, relative} from "./console/format.js";
-import {badge, button, card, detail, facts, heading, mono} from "./console/parts.js";
+import {badge, button, card, code, detail, facts, heading, mono} from "./console/parts.js";
 import {deciderButton, pausedBy, pauseOf} from "./console/pause.js";
 import {queueTable} from "./console/queues.js";
 import {link} from "./console/shell.js";
@@ -36,7 +36,7 @@ export const servicesView = ({session, status}) => ({
   },
   render: ({services, provider, isSimulated, approvers}) => [
     heading("Services", {
-      about: "The instances in the service registry, with the health that each one reports.",
+      about: "The instances in the service registry, and their health.",
       status: services.some(needsAttention) ? badge("Degraded", "bad") : badge("Healthy", "good"),
       actions: toolLinks(session, "button"),
     }),
@@ -58,13 +58,15 @@ async function withMetrics(service) {
   return {...service, metrics, overview, backlog: {messages: total(metrics, "warren_queue_messages", label), held: total(metrics, "warren_queue_held", label)}};
 }
 
-/** Returns {messages, held} from the service's console, or else from the broker. The messages are null if neither reports them. */
-async function readBacklog({name, queue, missing, queues}) {
-  const path = `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
+const pathOf = ({name, missing}) => `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
+
+/** The `messages` are null if neither the service's console nor the broker reports them. */
+async function readBacklog(service) {
+  const {queue, queues} = service;
   const reported = queues?.find?.((it) => it.name === queue);
   if (reported) return reported;
   if (Date.now() - (refusedAt.get(queue) ?? 0) < REFUSED_MILLIS) return {};
-  const {data} = await tryGet(`${path}/backlog`);
+  const {data} = await tryGet(`${pathOf(service)}/backlog`);
   if (data && data.messages == null) refusedAt.set(queue, Date.now());
   return data ?? {};
 }
@@ -80,7 +82,7 @@ function queuesCard(services) {
 
 function downCard(service, services) {
   const {name, queue, missing, backlog} = service;
-  const path = `/page/api/${missing ? "missing" : "added"}/${encodeURIComponent(name)}`;
+  const path = pathOf(service);
   // Each instance of order-service remembers the stopped services itself. One of an earlier release lacks the route.
   const forget = (instance) => atInstance(instance, path, (there) => api.delete(there).then(() => ({}), (problem) => ({problem})))
     .then(({problem}) => !problem || problem.status === 404 || Promise.reject(problem));
@@ -139,8 +141,14 @@ function eventTypes(verb, all) {
     h("ul", null, types.map((it) => h("li", null, mono(it)))));
 }
 
+async function showHeartbeat(id) {
+  const {data, problem} = await tryGet(`/page/api/heartbeats/${id}`);
+  inform("Last heartbeat", problem?.message ?? code("JSON", JSON.stringify(data, null, 2)), true);
+}
+
 const instance = ({id, port, version, startedAt, lastSeen, state, health}) => h("li", {"data-key": id, title: id}, h("div", null,
   h("strong", null, `Port ${port}`), state === "SUSPECT" && [" ", badge("Missed a heartbeat", "warn")],
   detail(`Started ${relative(startedAt).replace(/^now$/, "just now")}`),
   detail(`Last heartbeat ${duration(1000 * Math.max(1, Math.round((Date.now() - Date.parse(lastSeen)) / 1000)))} ago`), version && detail(`Version ${version}`),
-  health !== WELL && h("p", {class: "problem"}, health.replace(/^[a-z]+ /, sentence))));
+  health !== WELL && h("p", {class: "problem"}, health.replace(/^[a-z]+ /, sentence)),
+  button("Show heartbeat", () => showHeartbeat(id))));

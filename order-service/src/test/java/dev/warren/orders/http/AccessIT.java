@@ -97,6 +97,7 @@ class AccessIT {
                                     .owners("GET /page/api/orders/{id}/journal?at=0", 200, null)
                                     .andSupport()
                                     .operators("GET /page/api/customers?q=12.50", null)
+                                    .operators("GET /page/api/heartbeats/{id}", null)
                                     .operators("GET /page/api/added", null)
                                     .operators("DELETE /page/api/added/{name}", "")
                                     .operators("GET /page/api/added/{name}/backlog", null)

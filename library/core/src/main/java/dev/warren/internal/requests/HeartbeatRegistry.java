@@ -192,6 +192,11 @@ public final class HeartbeatRegistry implements Registry, AutoCloseable {
         return view.instances(clock.instant());
     }
 
+    /** Returns the last heartbeat of a listed instance as this registry has read it, so without unknown fields. */
+    public Optional<String> lastHeartbeatJson(UUID instance) {
+        return view.lastHeartbeat(instance, clock.instant()).map(new RegistryContract()::json);
+    }
+
     @Override
     public List<Instance> missing() {
         return view.missing(clock.instant());

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +144,15 @@ public final class KnownInstances {
         Instant until = until(now);
         forgetWhoIsGone(until);
         return missing.values().stream().map(life -> instance(life, until)).toList();
+    }
+
+    /** Returns empty if the instance is unknown, has left or has expired. */
+    synchronized Optional<Heartbeat> lastHeartbeat(UUID instance, Instant now) {
+        forgetWhoIsGone(until(now));
+        return lives.values().stream()
+                .filter(life -> !life.left() && life.id().equals(instance))
+                .map(Life::heartbeat)
+                .findFirst();
     }
 
     /** The instances of a service count the same table at different times, so the largest number is used. */

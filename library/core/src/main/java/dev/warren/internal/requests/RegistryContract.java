@@ -15,6 +15,7 @@ import dev.warren.messaging.registry.Profile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -81,6 +82,11 @@ public final class RegistryContract implements Contract<RegistryEvent> {
         } catch (IOException e) {
             throw new UncheckedIOException("The body is not a valid %s event".formatted(type), e);
         }
+    }
+
+    /** Returns the body of the event's message, on one line. */
+    public String json(RegistryEvent event) {
+        return new String(write(type(event), event), StandardCharsets.UTF_8);
     }
 
     @Override

@@ -113,6 +113,10 @@ class PageIT {
             assertThat(visit.page().locator("[data-key=parcels]")).containsText("Port " + parcels.port());
             assertThat(visit.page().locator("[data-key=parcels] .badge")).hasText("Up");
             assertThat(visit.page().locator("[data-key=parcels]")).not().containsText("Dead letters");
+            instance(parcels.port()).getByText("Show heartbeat").click();
+            assertThat(visit.dialog().locator("pre")).containsText("\"service\": \"parcels\"");
+            assertThat(visit.dialog().locator("pre")).containsText("\"interval\": \"PT0.5S\"");
+            visit.inDialog("Close").click();
             visit.open("#/dead-letters");
             visit.sees("This list does not cover parcels");
         }
