@@ -5,15 +5,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.fixtures.EventSource;
 import dev.warren.fixtures.EventSource.Event;
+import dev.warren.internal.jdbc.MessagingConfiguration.RegistryConfiguration;
+import dev.warren.internal.support.Settings;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.admin.OrderIds;
 import dev.warren.system.admin.WritingCommand;
+import dev.warren.system.heartbeats.HeartbeatLines;
+import dev.warren.system.heartbeats.HeartbeatTap;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.Running;
 import dev.warren.system.shop.Service;
 import dev.warren.system.topology.ApprovalAnswers;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -31,7 +38,7 @@ import picocli.CommandLine.Option;
         description = "Show live events, indented and colored by the publishing service. Press Ctrl-C to stop.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "1:order-service is not running, or it rejected the connection to the live feed",
+            "1:order-service is not running or rejected the connection; with --heartbeats, the broker is not running",
             "130:interrupted with Ctrl-C"
         })
 public final class WatchCommand extends WritingCommand {
@@ -43,13 +50,63 @@ public final class WatchCommand extends WritingCommand {
             description = "Only the events of this order.")
     private UUID order;
 
+    @Option(
+            names = "--heartbeats",
+            description = "Show the service registry's heartbeats instead of events, and each instance that joins,"
+                    + " leaves or expires. An instance's first heartbeat is also printed as JSON.")
+    private boolean heartbeats;
+
+    private final CompletableFuture<Void> pipeClosed = new CompletableFuture<>();
+
     @Override
     public Integer call() {
+        return heartbeats ? watchHeartbeats() : watchEvents();
+    }
+
+    private int watchHeartbeats() {
+        if (order != null) {
+            throw new LocalException("BAD_OPTION", "Heartbeats belong to no order. Omit --order or --heartbeats");
+        }
+        Home home = Home.here();
+        // Fails at once if the broker is not running. Later outages are retried.
+        Running.partlyIn(home).administrator();
+        var lines = new HeartbeatLines(registryExpiry(home), ZonedDateTime.now(ZoneId.systemDefault()), this::print);
+        // A service's broker user may bind only queues with that service's name.
+        try (var tap = new HeartbeatTap(() -> Running.partlyIn(home).administrator(), lines)) {
+            tap.start();
+            pipeClosed.join();
+            return 0;
+        }
+    }
+
+    /** Returns the expiry with which {@code up} has started the services. */
+    private static Duration registryExpiry(Home home) {
+        String set = LaunchSettings.read(home)
+                .orElse(LaunchSettings.NONE)
+                .values()
+                .getOrDefault("MESSAGING_REGISTRY_EXPIRY", "");
+        if (set.matches("\\d+(ms|s|m|h)")) {
+            return Settings.duration(set);
+        }
+        return set.startsWith("P")
+                ? Duration.parse(set)
+                : Settings.read(RegistryConfiguration.class, (name, type) -> null)
+                        .expiry();
+    }
+
+    private void print(String line) {
+        out().println(line);
+        if (out().checkError()) {
+            pipeClosed.complete(null);
+        }
+    }
+
+    private int watchEvents() {
         String query = order == null ? "" : "?order=" + order;
         Running running = Running.partlyIn(Home.here());
         var screen = new Screen(new Lanes(running.services(), Ansi.AUTO, ZoneId.systemDefault()));
         try (EventSource feed = running.events(query, screen)) {
-            CompletableFuture.anyOf(feed.open(null).ended(), screen.pipeClosed).join();
+            CompletableFuture.anyOf(feed.open(null).ended(), pipeClosed).join();
             return 0;
         } catch (CompletionException e) {
             throw e.getCause() instanceof LocalException refused ? refused : e;
@@ -59,7 +116,6 @@ public final class WatchCommand extends WritingCommand {
     private final class Screen implements EventSource.Listener {
 
         private final Lanes lanes;
-        private final CompletableFuture<Void> pipeClosed = new CompletableFuture<>();
         private boolean isOpen;
 
         Screen(Lanes lanes) {
@@ -74,10 +130,7 @@ public final class WatchCommand extends WritingCommand {
         @Override
         public void event(Event event) {
             if (event.type().contains(".")) {
-                out().println(lanes.line(event.data()));
-                if (out().checkError()) {
-                    pipeClosed.complete(null);
-                }
+                print(lanes.line(event.data()));
             } else if (event.type().equals("reset")) {
                 err().println("Some events were missed and are no longer stored. Continuing with the oldest"
                         + " available event.");
@@ -154,12 +207,8 @@ public final class WatchCommand extends WritingCommand {
             JsonNode data = event.path("data");
             var about = new StringBuilder();
             for (String field : List.of("total", "amount", "creditLimit")) {
-                JsonNode money = data.path(field);
-                if (money.isObject()) {
-                    about.append("  ")
-                            .append(money.path("amount").asText())
-                            .append(' ')
-                            .append(money.path("currency").asText());
+                if (data.path(field).hasNonNull("amount")) {
+                    about.append("  ").append(money(event, field));
                 }
             }
             for (String field : isAnswer(event) ? List.of("approver", "code") : List.of("reason", "template")) {
@@ -172,6 +221,19 @@ public final class WatchCommand extends WritingCommand {
                 about.append("  (by staff, or not approved)");
             }
             return plain(about.toString());
+        }
+
+        /** Two events have a required amount, which is zero if there is none. */
+        private static String money(JsonNode event, String field) {
+            JsonNode data = event.path("data");
+            String amount = data.path(field).path("amount").asText();
+            if (field.equals("creditLimit") && data.path("unlimited").asBoolean()) {
+                return "no limit";
+            }
+            if (event.path("type").asText().startsWith("user.credit-released.") && amount.matches("[0.]+")) {
+                return "nothing was reserved";
+            }
+            return amount + " " + data.path(field).path("currency").asText();
         }
 
         /** Text from an event must not control the terminal. */

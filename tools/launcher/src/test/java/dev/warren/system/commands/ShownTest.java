@@ -46,6 +46,20 @@ class ShownTest {
                 .doesNotContain("\u001b", "\n", "@");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "user.credit-limit-changed.v1, creditLimit, true, no limit",
+        "user.credit-limit-changed.v1, creditLimit, false, 0.00 EUR",
+        "user.credit-released.v1, amount, false, nothing was reserved",
+        "order.confirmed.v1, total, false, 0.00 EUR"
+    })
+    void a_zero_that_stands_for_no_amount_is_shown_in_words(String type, String field, boolean unlimited, String end) {
+        String event = """
+                {"type":"%s","data":{"%s":{"amount":"0.00","currency":"EUR"}%s}}""";
+        assertThat(plain.line(event.formatted(type, field, unlimited ? ",\"unlimited\":true" : "")))
+                .endsWith(type + "  " + end);
+    }
+
     @Test
     void a_step_is_one_line_and_notes_stand_between_what_begins_and_what_came_of_it() {
         steps.step("database", () -> "PostgreSQL");

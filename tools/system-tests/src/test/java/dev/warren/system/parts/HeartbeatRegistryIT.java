@@ -6,13 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.warren.local.TestClient;
 import dev.warren.local.internal.system.Ports;
+import dev.warren.system.heartbeats.HeartbeatLines;
+import dev.warren.system.heartbeats.HeartbeatTap;
 import dev.warren.system.rig.Rig;
 import dev.warren.system.rig.ServiceProcess;
 import dev.warren.system.rig.SharedRig;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,15 +62,23 @@ class HeartbeatRegistryIT extends RegistryContract {
     }
 
     @Test
-    void a_lease_that_is_not_renewed_ends() throws IOException {
+    void a_lease_that_is_not_renewed_ends_and_watch_shows_it() throws IOException {
         int port = Ports.anyFree();
-        await().atMost(LIMIT)
-                .until(() -> door().edge()
-                                        .put("/registry/depot", Map.of("port", port, "renewSeconds", 1))
-                                        .status()
-                                == 200
-                        && door().known().contains("depot@" + port));
-        listed("");
+        var shown = new CopyOnWriteArrayList<String>();
+        var lines = new HeartbeatLines(Duration.ofSeconds(3), ZonedDateTime.now(ZoneOffset.UTC), shown::add);
+        try (var tap = new HeartbeatTap(() -> system.broker().administrator(), lines)) {
+            tap.start();
+            await().atMost(LIMIT)
+                    .until(() -> door().edge()
+                                            .put("/registry/depot", Map.of("port", port, "renewSeconds", 1))
+                                            .status()
+                                    == 200
+                            && door().known().contains("depot@" + port)
+                            && shown.stream().anyMatch(line -> line.matches(".* (joined|running) +depot .*:" + port)));
+            listed("");
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(shown).anyMatch(line -> line.matches(".* expired +depot .*:" + port)));
+        }
     }
 
     @Test
