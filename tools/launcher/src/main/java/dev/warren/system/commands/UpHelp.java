@@ -9,8 +9,8 @@ final class UpHelp {
               1. The one in WARREN_AMQP_URI (amqp://host:5672), whose management API is
                  in WARREN_AMQP_ADMIN_URI (http://user:password@host:15672).
               2. The one that this command started last time, because it has the queues.
-              3. One that runs on port 5672, and accepts the administrator guest, or the
-                 one in WARREN_AMQP_ADMIN_URI.
+              3. One that runs on port 5672, and accepts the administrator in
+                 WARREN_AMQP_ADMIN_URI, or guest if no other checkout has queues there.
               4. A new Docker container.
               5. The installed rabbitmq-server. For root, apt-get installs it.
               6. A download into ~/.cache/warren, from the packages of Debian or Ubuntu,

@@ -56,7 +56,8 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
     }
 
     /**
-     * Returns the broker on the default port, if it accepts the user guest or the configured administrator.
+     * Returns the broker on the default port, if it accepts the configured administrator, or accepts the user guest
+     * and does not serve another checkout.
      *
      * @throws LocalException {@code BROKER_ADMIN_URI} if it refuses the configured administrator
      */
@@ -78,7 +79,16 @@ public record ForeignBroker(Home home, Map<String, String> environment) {
             return Optional.of(admitted("127.0.0.1", port, new NamedBroker(environment).admin()));
         }
         var guest = new ManagementApi(URI.create(BrokerPorts.USUAL.managementUrl()), "guest", "guest");
-        return guest.admitsUs() ? Optional.of(admitted("127.0.0.1", port, guest)) : Optional.empty();
+        return guest.admitsUs() && !servesAnotherCheckout(guest)
+                ? Optional.of(admitted("127.0.0.1", port, guest))
+                : Optional.empty();
+    }
+
+    /** The virtual host's queues belong to this checkout only if its last start has stored that broker's password. */
+    boolean servesAnotherCheckout(ManagementApi admin) {
+        boolean wasUsedHere = home.hasSecret(BrokerPart.ADMIN_SECRET)
+                && home.secret(BrokerPart.ADMIN_SECRET).equals(admin.password());
+        return !wasUsedHere && UsedVhost.find(admin, BrokerPart.VHOST).isPresent();
     }
 
     private static Access admitted(String host, int port, ManagementApi admin) {

@@ -1,14 +1,22 @@
 package dev.warren.system.launcher;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Ports;
+import dev.warren.local.management.ManagementApi;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever names a broker learns at once which setting is wrong. */
 class ForeignBrokerTest {
@@ -46,6 +54,28 @@ class ForeignBrokerTest {
                     .hasMessageEndingWith("is unreachable")
                     .hasMessageNotContaining("secret");
         }
+    }
+
+    @Test
+    void a_found_broker_with_queues_is_left_to_the_checkout_that_has_used_it(@TempDir Path checkout) {
+        var home = new Home(checkout);
+        var foreign = new ForeignBroker(home, Map.of());
+
+        assertThat(foreign.servesAnotherCheckout(guestWithQueueIn("other"))).isFalse();
+        assertThat(foreign.servesAnotherCheckout(guestWithQueueIn("warren"))).isTrue();
+        home.keepSecret(BrokerPart.ADMIN_SECRET, "of its own broker");
+        assertThat(foreign.servesAnotherCheckout(guestWithQueueIn("warren"))).isTrue();
+        home.keepSecret(BrokerPart.ADMIN_SECRET, "guest");
+        assertThat(foreign.servesAnotherCheckout(guestWithQueueIn("warren"))).isFalse();
+    }
+
+    private static ManagementApi guestWithQueueIn(String vhost) {
+        return new ManagementApi(URI.create("http://127.0.0.1:1"), "guest", "guest") {
+            @Override
+            public JsonNode get(String path) {
+                return new ObjectMapper().valueToTree(List.of(Map.of("name", path.equals("vhosts") ? vhost : "queue")));
+            }
+        };
     }
 
     private static void named(String broker, String admin) {
