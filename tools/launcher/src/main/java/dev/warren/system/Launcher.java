@@ -15,6 +15,7 @@ import dev.warren.system.commands.TourCommand;
 import dev.warren.system.commands.Up;
 import dev.warren.system.commands.WatchCommand;
 import dev.warren.system.documents.DocumentsCommand;
+import dev.warren.system.launcher.CopiedCheckout;
 import dev.warren.system.launcher.DataFormat;
 import dev.warren.system.launcher.Home;
 import java.io.PrintWriter;
@@ -57,6 +58,13 @@ public final class Launcher extends Program implements Runnable {
 
     public static void main(String[] arguments) {
         setSystemProperties();
+        try {
+            // Some commands read the state as soon as they are created.
+            new CopiedCheckout(Home.here()).separate().ifPresent(System.err::println);
+        } catch (LocalException e) {
+            System.err.println(e.getMessage());
+            System.exit(1);
+        }
         if (Boolean.getBoolean("warren.training")) {
             Training.run(words -> commandLine(words).execute(words));
         }

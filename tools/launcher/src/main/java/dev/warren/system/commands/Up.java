@@ -1,5 +1,6 @@
 package dev.warren.system.commands;
 
+import dev.warren.fixtures.DataOrigin;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Folders;
@@ -11,6 +12,7 @@ import dev.warren.system.launcher.ChosenPorts;
 import dev.warren.system.launcher.CommandLock;
 import dev.warren.system.launcher.DefaultProvider;
 import dev.warren.system.launcher.Home;
+import dev.warren.system.launcher.KeptPorts;
 import dev.warren.system.launcher.LaunchSettings;
 import dev.warren.system.launcher.LocalUpgrade;
 import dev.warren.system.launcher.Parts;
@@ -120,20 +122,20 @@ public final class Up implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "The port of order-service and the live page (default: 8080). The other services use the"
-                    + " next ports. Stays in effect until ./warren down.")
+            description = "The port of order-service and the live page (default: 8080, or a free one). The other"
+                    + " services use the next ports. Stays in effect until ./warren down.")
     private @Nullable Integer port;
 
     @Option(
             names = "--smtp-port",
             paramLabel = "PORT",
-            description = "The test mail server's SMTP port (default: 1025), until ./warren down.")
+            description = "The test mail server's SMTP port (default: 1025, or a free one), until ./warren down.")
     private @Nullable Integer smtpPort;
 
     @Option(
             names = "--mailbox-port",
             paramLabel = "PORT",
-            description = "The test mail server's HTTP port (default: 8025), until ./warren down.")
+            description = "The test mail server's HTTP port (default: 8025, or a free one), until ./warren down.")
     private @Nullable Integer mailboxPort;
 
     private final Home home = Home.here();
@@ -145,6 +147,7 @@ public final class Up implements Callable<Integer> {
     public Integer call() throws IOException {
         LaunchSettings.refuseMisspelt(System.getenv());
         try (CommandLock ignored = CommandLock.in(home)) {
+            new DataOrigin(home.local()).recordHere();
             State stored = file.read();
             boolean runs = parts.anythingRuns(stored);
             if (fresh && runs) {
@@ -154,10 +157,11 @@ public final class Up implements Callable<Integer> {
             }
             PreviousStart previous = fresh ? PreviousStart.NONE : PreviousStart.load(home);
             State before = withOptions(fresh ? State.NOTHING : stored, runs, previous);
-            ChosenPorts ports = choosePorts(before);
+            checkPortOptions(before);
             Approvers.checkBeforeBuild(System.getenv(), previous, with, without);
             List<Service> guests = new AddedServices(previous.folders(home), before.guests())
                     .choose(with, without, folder -> buildUnlessRunning(folder, before));
+            ChosenPorts ports = runs && parts.usesPortsOf(before) ? before.ports() : choosePorts(before.with(guests));
             State next = before.with(guests).with(ports);
             ports.requireValid(next.all());
             Scale wanted = Scale.of(next).with(scale);
@@ -214,7 +218,7 @@ public final class Up implements Callable<Integer> {
         return on || (otherwise && !off);
     }
 
-    private ChosenPorts choosePorts(State before) {
+    private void checkPortOptions(State before) {
         ChosenPorts ports = before.ports().with(port, smtpPort, mailboxPort);
         // The custom services are known only after their build.
         ports.requireValid(Service.ALL);
@@ -224,7 +228,14 @@ public final class Up implements Callable<Integer> {
                     "Warren is already running with %s. To use other ports, run ./warren down first."
                             .formatted(before.ports().asOptions()));
         }
-        return ports;
+    }
+
+    private ChosenPorts choosePorts(State stopped) {
+        var kept = new KeptPorts(home);
+        return new ChosenPorts(
+                kept.firstService(port, stopped.ports(), stopped.all()),
+                kept.smtp(smtpPort, stopped.ports()),
+                kept.mailbox(mailboxPort, stopped.ports()));
     }
 
     private void buildUnlessRunning(Path folder, State before) {

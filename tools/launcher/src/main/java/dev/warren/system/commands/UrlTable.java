@@ -1,9 +1,12 @@
 package dev.warren.system.commands;
 
+import dev.warren.fixtures.EarlyStart;
 import dev.warren.system.launcher.Home;
 import dev.warren.system.launcher.State;
 import dev.warren.system.launcher.StripePart;
 import dev.warren.system.shop.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,6 +42,13 @@ record UrlTable(Home home, State state) {
         }
         if (state.secured()) {
             rows.put("tokens", "./warren token --operator, --support NAME, --listener NAME or --user ID");
+        }
+        Path kept = EarlyStart.keptPorts(home.local());
+        if (Files.exists(kept)) {
+            rows.put(
+                    "moved ports",
+                    "the usual ones were in use; to try them again, delete %s after ./warren down"
+                            .formatted(home.project().relativize(kept)));
         }
         return rows.entrySet().stream()
                 .map(row -> "  %-22s %s".formatted(row.getKey(), row.getValue()))

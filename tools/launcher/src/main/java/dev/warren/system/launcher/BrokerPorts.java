@@ -1,7 +1,6 @@
 package dev.warren.system.launcher;
 
 import dev.warren.fixtures.EarlyStart;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.system.launcher.State.Broker;
 import java.net.URI;
 
@@ -9,13 +8,10 @@ import java.net.URI;
 record BrokerPorts(int amqp, int management) {
     static final BrokerPorts USUAL = new BrokerPorts(EarlyStart.AMQP_PORT, EarlyStart.MANAGEMENT_PORT);
 
-    /** Returns the default ports, with a free one in place of each that is taken. */
-    static BrokerPorts free() {
-        return new BrokerPorts(freeOr(USUAL.amqp), freeOr(USUAL.management));
-    }
-
-    private static int freeOr(int usual) {
-        return Ports.isFree(usual) ? usual : Ports.anyFree();
+    /** Returns the checkout's ports, with a free one in place of each that is taken. */
+    static BrokerPorts free(Home home) {
+        var kept = new KeptPorts(home);
+        return new BrokerPorts(kept.server("amqp", USUAL.amqp), kept.server("management", USUAL.management));
     }
 
     static BrokerPorts of(Broker broker) {

@@ -10,6 +10,7 @@ import dev.warren.local.internal.servers.RabbitNode;
 import dev.warren.local.internal.servers.RunningProcess;
 import dev.warren.local.internal.system.Certificates;
 import dev.warren.local.internal.system.Folders;
+import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.management.ManagementApi;
 import dev.warren.system.launcher.State.Broker;
@@ -159,9 +160,9 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
         return home.secret(BrokerPart.ADMIN_SECRET);
     }
 
-    private static BrokerPorts ports(@Nullable Broker known) {
+    private BrokerPorts ports(@Nullable Broker known) {
         if (known == null) {
-            return BrokerPorts.free();
+            return BrokerPorts.free(home);
         }
         BrokerPorts ports = BrokerPorts.of(known);
         String purpose = "%s (the running services are configured to use this port)";
@@ -175,8 +176,11 @@ record BrokerSearch(Home home, ForeignBroker foreign, ContainerBroker container)
 
     private static List<String> whyNotOnTheUsual(BrokerPorts ports) {
         int usual = BrokerPorts.USUAL.amqp();
-        return ports.amqp() == usual
-                ? List.of()
+        if (ports.amqp() == usual) {
+            return List.of();
+        }
+        return Ports.isFree(usual)
+                ? List.of("this checkout keeps the port of its previous run")
                 : List.of("port " + usual + " is in use by "
                         + PortHolder.of(usual).map(PortHolder::name).orElse("another process"));
     }

@@ -72,7 +72,7 @@ public record CacheWriter(Home home) {
         PrivateFile.write(file(), writer.pid() + " " + writer.started());
     }
 
-    private Path file() {
+    Path file() {
         return home.local().resolve("cache-writer");
     }
 

@@ -3,7 +3,6 @@ package dev.warren.system.launcher;
 import dev.warren.fixtures.EarlyStart;
 import dev.warren.local.internal.servers.LocalPostgres;
 import dev.warren.local.internal.system.DatabaseRole;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.messaging.database.Sql;
 import dev.warren.system.launcher.State.Database;
 import dev.warren.system.shop.DatabaseAccess;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One database for each service: the one that WARREN_JDBC_URL_… names, or else one in a local PostgreSQL. */
 public final class DatabasePart {
-    private static final int PORT = EarlyStart.DATABASE_PORT;
     private static final int LOGIN_SECONDS = 10;
 
     private final Home home;
@@ -124,14 +122,14 @@ public final class DatabasePart {
         return postgres.stop();
     }
 
-    /** Services that still run know the old port; a first start takes the usual one if it is free. */
+    /** Services that still run know the old port. */
     private int port(@Nullable Database before) {
         if (before != null && before.process() != null) {
             PortHolder.requireFree(
                     postgres.port(), "PostgreSQL (the running services are configured to use this port)");
             return postgres.port();
         }
-        return Ports.isFree(PORT) ? PORT : Ports.anyFree();
+        return new KeptPorts(home).server("database", EarlyStart.DATABASE_PORT);
     }
 
     private DatabaseRole application(Service service) {

@@ -3,7 +3,6 @@ package dev.warren.system.launcher;
 import dev.warren.local.errors.LocalException;
 import dev.warren.local.internal.servers.RunningProcess;
 import dev.warren.local.internal.system.Jvm;
-import dev.warren.local.internal.system.Ports;
 import dev.warren.local.internal.system.PrivateFile;
 import dev.warren.local.stripe.StripeStandIn;
 import dev.warren.system.shop.Service;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The stand-in for Stripe, in a small process of its own. Its books belong to the databases: it is wanted as long as they are there. */
 public record StripePart(Home home) {
@@ -25,6 +23,7 @@ public record StripePart(Home home) {
 
     static final int USUAL_PORT = 12111;
 
+    private static final String PROCESS_FILE = "process.json";
     private static final Duration STOP = Duration.ofSeconds(20);
 
     public Path folder() {
@@ -54,11 +53,7 @@ public record StripePart(Home home) {
         if (servicesRun) {
             PortHolder.requireFree(lastPort(), NAME + " (the running services are configured to use this port)");
         } else {
-            int port = IntStream.of(USUAL_PORT, lastPort())
-                    .filter(Ports::isFree)
-                    .findFirst()
-                    .orElseGet(Ports::anyFree);
-            PrivateFile.writeJson(portFile(), port);
+            PrivateFile.writeJson(portFile(), new KeptPorts(home).server("stripe", USUAL_PORT));
         }
         return lastPort();
     }
@@ -67,8 +62,12 @@ public record StripePart(Home home) {
         return isWanted() && running().isEmpty();
     }
 
+    Path processFile() {
+        return folder().resolve(PROCESS_FILE);
+    }
+
     public Optional<RunningProcess> running() {
-        return PrivateFile.readJson(folder().resolve("process.json"), RunningProcess.class, "STATE_UNREADABLE")
+        return PrivateFile.readJson(processFile(), RunningProcess.class, "STATE_UNREADABLE")
                 .filter(RunningProcess::isAlive);
     }
 
@@ -110,7 +109,7 @@ public record StripePart(Home home) {
                 payments + "/webhooks/stripe",
                 folder.resolve("events.jsonl").toString()));
         RunningProcess process = ProcessLauncher.of(Jvm.command(arguments)).detach(log);
-        PrivateFile.writeJson(folder.resolve("process.json"), process);
+        PrivateFile.writeJson(folder.resolve(PROCESS_FILE), process);
         return ProcessLauncher.awaitPorts(process, List.of(port), "STRIPE_NOT_STARTED", NAME, log);
     }
 

@@ -161,6 +161,7 @@ class UpAndDownIT {
         assertThat(pid(healed, "payment-service")).isNotEqualTo(killed);
         assertThat(pid(healed, "order-service")).isEqualTo(pid(status, "order-service"));
 
+        aCopyOfTheCheckoutStopsNothing();
         scales(healed);
         reportsTheDeadLettersOfAListener();
         takesSomebodyElseAlong(broker);
@@ -184,6 +185,19 @@ class UpAndDownIT {
         assertThat(PreviousStart.load(new Home(project))).isEqualTo(PreviousStart.NONE);
         assertThat(warren(Map.of(), "restart")).satisfies(says("NOT_RUNNING"));
         assertThat(project.resolve(".warren/postgres")).doesNotExist();
+    }
+
+    private void aCopyOfTheCheckoutStopsNothing() throws Exception {
+        Path copy = project.resolve("copy");
+        for (String file : List.of("origin", "state.json", "broker/node.json", "postgres/postgres.json")) {
+            PrivateFile.write(
+                    copy.resolve(".warren").resolve(file),
+                    Files.readString(project.resolve(".warren").resolve(file)));
+        }
+
+        assertThat(warren(copy, Map.of(), "down"))
+                .satisfies(says("is a copy of"))
+                .satisfies(says("Warren is not running."));
     }
 
     private void aBrokenServiceStopsNoOther() throws Exception {
@@ -271,7 +285,7 @@ class UpAndDownIT {
                 .satisfies(run -> assertThat(run.output()).endsWith("  ./warren up --secure\n"));
     }
 
-    /** A second checkout names the broker of the first. Its start ends at the taken ports, after the question. */
+    /** A second checkout names the broker of the first. Its start ends at a taken port, after the question. */
     private void aUsedVirtualHostIsDeletedOnlyWithConsent(ManagementApi broker) throws Exception {
         Path second = Files.createDirectories(own.resolve("second"));
         Path data = Files.createDirectories(second.resolve(".warren/logs"));
@@ -290,10 +304,10 @@ class UpAndDownIT {
         // A checkout whose own broker has its queues leaves a broker that it only finds on the usual port alone.
         var found = Map.of("WARREN_AMQP_ADMIN_URI", named.get("WARREN_AMQP_ADMIN_URI"));
         PrivateFile.write(EarlyStart.nodeWasLast(second.resolve(".warren/broker")), "");
-        assertThat(warren(second, found, "up", "--yes")).satisfies(says("PORT_IN_USE"));
+        assertThat(warren(second, found, "up", "--yes", "--port", "8080")).satisfies(says("PORT_IN_USE"));
         assertThat(broker.queues("warren")).isNotEmpty();
 
-        assertThat(warren(second, named, "up", "--yes")).satisfies(says("PORT_IN_USE"));
+        assertThat(warren(second, named, "up", "--yes", "--port", "8080")).satisfies(says("PORT_IN_USE"));
         assertThat(broker.get("vhosts").findValuesAsText("name")).doesNotContain("warren");
     }
 
@@ -391,9 +405,9 @@ class UpAndDownIT {
     }
 
     @Test
-    void a_taken_port_is_named_and_nothing_is_started() throws Exception {
+    void a_chosen_port_that_is_taken_is_named_and_nothing_is_started() throws Exception {
         try (ServerSocket taken = new ServerSocket(8082, 1, InetAddress.getLoopbackAddress())) {
-            Run up = warren(Map.of(), "up");
+            Run up = warren(Map.of(), "up", "--port", "8080");
 
             assertThat(up.exitCode()).isEqualTo(1);
             assertThat(up.output()).contains("PORT_IN_USE: port " + taken.getLocalPort() + " for payment-service");
