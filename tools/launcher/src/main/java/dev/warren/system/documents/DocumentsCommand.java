@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
         name = "documents",
         description = "Regenerate the files that are derived from the code: the OpenAPI and AsyncAPI"
                 + " documents, the Protobuf files, the references of commands and settings, Spring's IDE metadata,"
-                + " the broker definitions, and the per-service entries in the deployment files. For a new version of"
-                + " an event, also write the first draft of its schema and its example.")
+                + " the broker definitions, and the per-service entries in the deployment files. For a new event or"
+                + " version, also write the first draft of its schema and its example.")
 public final class DocumentsCommand implements Callable<Integer> {
 
     static final Path OPENAPI = Path.of("order-service/src/main/resources/openapi.yaml");
