@@ -4,6 +4,7 @@ import dev.warren.events.ApprovalEvent;
 import dev.warren.events.ApprovalEvent.ApprovalGranted;
 import dev.warren.events.ApprovalEvent.ApprovalRefused;
 import dev.warren.events.OrderId;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.events.EventMessages;
 import dev.warren.internal.events.Message;
 import dev.warren.internal.support.Participant;
@@ -55,7 +56,7 @@ final class Approvers {
         if (published.size() > messagesRead) {
             published.stream()
                     .skip(messagesRead)
-                    .filter(message -> message.routingKey().equals(ApprovalEvent.REQUESTED))
+                    .filter(message -> ShopEvents.isA(message.routingKey(), ApprovalEvent.ApprovalRequested.class))
                     .forEach(request -> ALL.forEach(approver -> decide(approver, request, now)));
             messagesRead = published.size();
         }
@@ -118,7 +119,7 @@ final class Approvers {
     }
 
     private static boolean isEarlierGrant(Event event, String approver, Event step) {
-        return event.type().equals(ApprovalEvent.GRANTED)
+        return ShopEvents.isA(event.type(), ApprovalGranted.class)
                 && approver.equals(event.approver())
                 && event.subject().equals(step.subject())
                 && !event.at().isAfter(step.at());

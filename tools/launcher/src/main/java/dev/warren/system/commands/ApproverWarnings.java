@@ -1,6 +1,7 @@
 package dev.warren.system.commands;
 
 import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ShopEvents;
 import dev.warren.system.http.Edge;
 import dev.warren.system.launcher.Approvers;
 import dev.warren.system.topology.DescribedService;
@@ -54,9 +55,10 @@ final class ApproverWarnings {
             return Optional.of(
                     "No service has that name. Correct it, or add the service with ./warren up --with FOLDER");
         }
-        return service.filter(
-                        it -> !it.isApprover() || !it.participant().consumes().contains(ApprovalEvent.REQUESTED))
+        String requested = ShopEvents.typeOf(ApprovalEvent.ApprovalRequested.class).name();
+        String granted = ShopEvents.typeOf(ApprovalEvent.ApprovalGranted.class).name();
+        return service.filter(it -> !it.isApprover() || !it.participant().consumes().contains(requested))
                 .map(it -> "%s must have %s under consumes, and %s under publishes."
-                        .formatted(it.folder().resolve("service.yml"), ApprovalEvent.REQUESTED, ApprovalEvent.GRANTED));
+                        .formatted(it.folder().resolve("service.yml"), requested, granted));
     }
 }

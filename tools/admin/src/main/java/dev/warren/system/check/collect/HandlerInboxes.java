@@ -1,6 +1,7 @@
 package dev.warren.system.check.collect;
 
 import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ShopEvents;
 import dev.warren.internal.amqp.ServiceNeeds;
 import dev.warren.internal.consume.Recipient;
 import dev.warren.internal.support.Participant;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record HandlerInboxes(Participant service, Snapshot database) {
 
     static boolean areNeededFor(Participant service) {
-        return service.consumes().contains(ApprovalEvent.REQUESTED)
+        return service.consumes().stream().anyMatch(it -> ShopEvents.isA(it, ApprovalEvent.ApprovalRequested.class))
                 || !ServiceNeeds.of(service).handlers().isEmpty();
     }
 
