@@ -1,9 +1,7 @@
 package com.example.receipts;
 
-import io.micronaut.runtime.Micronaut;
-
 public class Application {
     public static void main(String[] arguments) {
-        Micronaut.run(Application.class, arguments);
+        io.micronaut.runtime.Micronaut.run(Application.class, arguments);
     }
 }

@@ -27,6 +27,7 @@ class Heartbeats {
 
     private void send(String type, Map<String, Object> data) {
         String id = UUID.randomUUID().toString();
-        registry.publish(type, id, Clients.cloudEvent(type, id, sequence.incrementAndGet(), Map.of()), data).join();
+        registry.publish(type, id, Clients.cloudEvent(type, id, sequence.incrementAndGet(), Map.of()), data)
+                .orTimeout(5, TimeUnit.SECONDS).join();
     }
 }

@@ -36,7 +36,8 @@ class Receipts {
                 String id = UUID.nameUUIDFromBytes((type + subject).getBytes(StandardCharsets.UTF_8)).toString();
                 var about = Map.of("subject", subject, "correlationid", subject, "causationid", cause);
                 var receipt = new ReceiptIssued(order.orderId(), order.total());
-                events.publish(type, id, Clients.cloudEvent(type, id, 1, about), receipt).join();
+                events.publish(type, id, Clients.cloudEvent(type, id, 1, about), receipt)
+                        .orTimeout(30, TimeUnit.SECONDS).join();
             }
             connection.commit();
         }

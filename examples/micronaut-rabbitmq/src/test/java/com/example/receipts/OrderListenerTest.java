@@ -12,19 +12,27 @@ import dev.warren.local.fixtures.Wire;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import java.sql.DriverManager;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The README explains which broker the test kit provides. */
-@WithBrokerAndDatabase
 class OrderListenerTest {
     private static final String QUEUE = "receipts.events", EXCHANGE = "receipts.events", DEAD = "receipts.events.dead";
 
     private final FlowEvent confirmed = Flow.named("confirmed").events().stream()
             .filter(event -> event.isA("order.confirmed")).findFirst().orElseThrow();
 
+    @AutoClose
+    private TestVhost broker;
+
+    @BeforeEach
+    void createVhost() throws IOException {
+        broker = Brokers.freshVhost();
+    }
+
     @Test
-    void each_order_gets_one_receipt_despite_duplicates_and_failures(TestDatabase database, TestVhost broker)
-            throws Exception {
+    void each_order_gets_one_receipt_despite_duplicates_and_failures() throws Exception {
+        var database = TestDatabase.fresh();
         var settings = new HashMap<String, Object>(database.settings());
         settings.putAll(Map.of(
                 "rabbitmq.uri", broker.amqpUri().toString(), "micronaut.server.port", -1, "retry.delay", "5ms"));
@@ -45,7 +53,8 @@ class OrderListenerTest {
             assertEquals(confirmed.data().get("total"), published.getLast().data().get("total"));
 
             // While a full queue makes the broker refuse the event, the order must outlast the four attempts.
-            channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            channel.queueDeclare("full", true, false, false,
+                    Map.of("x-queue-type", "classic", "x-max-length", 0, "x-overflow", "reject-publish"));
             channel.queueBind("full", EXCHANGE, "#");
             replay(channel, ofAnotherOrder());
             await().atMost(Await.LIMIT).until(() -> channel.messageCount("published") > 4);

@@ -58,6 +58,9 @@ public final class NewCommand extends WritingCommand {
     /** The one example that is not a service. */
     private static final String FRONT_END = "checkout";
 
+    /** In this file, an example's tests find the checkout whose broker they can use. */
+    private static final String CHECKOUT_FILE = "src/test/resources/checkout.txt";
+
     @Parameters(
             paramLabel = "FOLDER",
             description = "The folder to create the service in. Its name becomes the service name.")
@@ -115,6 +118,10 @@ public final class NewCommand extends WritingCommand {
             Path written = target.resolve(renamed(file.getKey(), example, name));
             Files.createDirectories(written.resolveSibling(""));
             Files.writeString(written, renamed(file.getValue(), example, name));
+        }
+        if (Files.exists(target.resolve(CHECKOUT_FILE))) {
+            Path checkout = examples.resolve("..").toAbsolutePath().normalize().toRealPath();
+            Files.writeString(target.resolve(CHECKOUT_FILE), target.toRealPath().relativize(checkout) + "\n");
         }
     }
 

@@ -78,6 +78,16 @@ class NewCommandTest {
     }
 
     @Test
+    void the_test_of_a_new_service_finds_the_checkout_that_created_it() throws IOException {
+        Path target = folder.resolve("invoices");
+        NewCommand.write(EXAMPLES, "micronaut-rabbitmq", target);
+
+        String checkout = Files.readString(target.resolve("src/test/resources/checkout.txt"));
+        assertThat(target.resolve(checkout.strip()).toRealPath())
+                .isEqualTo(Path.of("../..").toRealPath());
+    }
+
+    @Test
     void a_start_in_another_language_names_its_own_queue() throws IOException {
         NewCommand.write(EXAMPLES, "python", folder.resolve("parcels"));
 
