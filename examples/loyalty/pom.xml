@@ -16,10 +16,24 @@
         <jdk.version>25</jdk.version>
         <release.version>25</release.version>
         <exec.mainClass>com.example.loyalty.Application</exec.mainClass>
+        <micrometer.version>1.18.1</micrometer.version>
         <warren.version>0.1.0-SNAPSHOT</warren.version>
         <!-- Otherwise the shaded jar of the last build is shaded again, with the libraries of that time. -->
         <maven.jar.forceCreation>true</maven.jar.forceCreation>
     </properties>
+
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <!-- The version of the shop's services. The property alone would leave the Prometheus registry behind. -->
+                <groupId>io.micrometer</groupId>
+                <artifactId>micrometer-bom</artifactId>
+                <version>${micrometer.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
 
     <dependencies>
         <dependency>
