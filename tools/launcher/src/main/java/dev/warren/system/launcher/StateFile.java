@@ -30,7 +30,7 @@ public record StateFile(Path path) {
             throw new LocalException(
                     "STATE_UNREADABLE",
                     path + " cannot be read: " + e.getMessage()
-                            + ". Delete the file and run ./warren up, which reports any ports that are still in use.",
+                            + ". End this checkout's services and mail sink, delete the file, and run ./warren up.",
                     e);
         }
     }

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,11 +46,15 @@ class CopiedCheckoutTest {
         assertThat(new CopiedCheckout(copy).separate()).as("the next command").isEmpty();
     }
 
-    @Test
-    void a_moved_checkout_can_still_stop_its_processes() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_moved_checkout_can_still_stop_its_processes(boolean hasSuccessor) throws IOException {
         Home original = running();
         new DataOrigin(original.local()).recordHere();
         var moved = new Home(Files.move(original.project(), folder.resolve("moved")));
+        if (hasSuccessor) {
+            Files.createDirectories(original.local());
+        }
 
         assertThat(new CopiedCheckout(moved).separate()).isEmpty();
         assertThat(runningParts(moved)).containsOnly(true);
