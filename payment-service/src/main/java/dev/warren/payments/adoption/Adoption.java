@@ -25,6 +25,7 @@ import dev.warren.payments.storage.LostPayments.Claim;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -80,9 +81,8 @@ public final class Adoption {
     private CaptureAnswer open(Capture call) {
         Charge charge = call.charge();
         var references = new LinkedHashSet<>(lost.paymentsOf(charge));
-        Optional<List<String>> found = mayBeForgotten(charge)
-                ? provider.records().flatMap(it -> it.find(charge.orderId()))
-                : Optional.of(List.of());
+        Optional<List<String>> found =
+                mayBeForgotten(charge) ? provider.records().flatMap(it -> find(call, it)) : Optional.of(List.of());
         found.ifPresent(references::addAll);
         Optional<CaptureAnswer> adopted = adopt(call, references);
         if (adopted.isPresent()) {
@@ -95,6 +95,27 @@ public final class Adoption {
         return answer instanceof Opened it && it.isReplayed()
                 ? adopt(call, List.of(it.reference())).orElse(answer)
                 : withLostReturns(charge.orderId(), call.reviewed(), answer);
+    }
+
+    /**
+     * A review does not make up for an incomplete lookup, so an operator's retry reads the whole list. That is too slow
+     * for automatic calls, which are repeated at their deadline.
+     */
+    private Optional<List<String>> find(Capture call, PaymentRecords records) {
+        OrderId order = call.orderId();
+        Optional<List<String>> found = records.find(order);
+        if (found.isPresent() || call.reviewed() == null) {
+            return found;
+        }
+        var references = new ArrayList<String>();
+        records.list(
+                OrderTimes.placedAt(order).orElseThrow().minus(OrderTimes.CLOCK_SKEW),
+                clock.instant().plus(OrderTimes.CLOCK_SKEW),
+                null,
+                page -> page.payments().stream()
+                        .filter(it -> it.orderId().equals(order))
+                        .forEach(it -> references.add(it.reference())));
+        return Optional.of(references);
     }
 
     /** The time of the payment request is no guide, because a restore may have lost an earlier one. */

@@ -106,6 +106,40 @@ class AdoptionIT {
         assertThat(shop.requests).allMatch(it -> it.startsWith("GET"));
     }
 
+    private PaymentSummary givenHeldBehindTooManyPages() {
+        givenOtherPayments(21);
+        shop.lose(TWO_DAYS);
+        shop.canSearch = false;
+        shop.pageSize = 1;
+        var held = pay(order, VISA);
+        assertThat(held.reason()).isEqualTo("CAPTURE_UNKNOWN");
+        shop.requests.clear();
+        return held;
+    }
+
+    @Test
+    void a_retry_without_search_reads_the_whole_list_and_adopts_the_payment() {
+        String intent = pay(order, VISA).captureReference();
+        var held = givenHeldBehindTooManyPages();
+
+        assertThat(retry(held).captureReference()).isEqualTo(intent);
+
+        assertThat(shop.ledger()).containsExactly(4250L);
+    }
+
+    @Test
+    void a_retry_without_search_charges_only_if_it_has_read_the_list_to_its_end() {
+        var held = givenHeldBehindTooManyPages();
+        shop.luck = request -> shop.requests.size() == 30 ? Luck.TOO_MANY : Luck.NONE;
+
+        assertThat(retry(held).status()).isEqualTo(CAPTURING);
+        assertThat(shop.retryAtDeadline(order).reason()).isEqualTo("CAPTURE_UNKNOWN");
+        assertThat(shop.requests).doesNotContain(CREATE);
+
+        assertThat(retry(held).status()).isEqualTo(CAPTURED);
+        assertThat(shop.ledger()).containsExactly(4250L);
+    }
+
     @Test
     void an_old_order_that_was_never_paid_is_charged() {
         shop.lose(TWO_DAYS);

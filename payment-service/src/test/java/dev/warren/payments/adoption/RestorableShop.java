@@ -49,6 +49,7 @@ final class RestorableShop extends HttpClient {
     final List<String> requests = new ArrayList<>();
     Function<String, Luck> luck = request -> Luck.NONE;
     boolean canSearch = true;
+    int pageSize = 100;
     PaymentProvider provider;
 
     private final StripeGate gate = new StripeGate(books, () -> now);
@@ -115,7 +116,7 @@ final class RestorableShop extends HttpClient {
                     {"error": {"type": "invalid_request_error"}}""");
         }
         var reply = gate.answer(
-                URI.create(request.url().toString()),
+                URI.create(request.url().toString().replace("limit=100", "limit=" + pageSize)),
                 name -> request.headers().firstValue(name).orElse(null),
                 request.content() == null ? null : request.content().stringContent(),
                 luck.apply(line));
