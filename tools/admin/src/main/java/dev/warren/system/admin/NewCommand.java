@@ -1,6 +1,7 @@
 package dev.warren.system.admin;
 
 import dev.warren.events.ApprovalEvent;
+import dev.warren.events.ShopEvents;
 import dev.warren.local.errors.LocalException;
 import dev.warren.system.shop.Project;
 import dev.warren.system.text.ShellWord;
@@ -88,7 +89,7 @@ public final class NewCommand extends WritingCommand {
     /** The shop does not wait for an approver unless it is listed. */
     static String settings(Path target) {
         var service = DescribedService.in(target);
-        return service.says().contains(ApprovalEvent.GRANTED)
+        return service.says().stream().anyMatch(it -> ShopEvents.isA(it, ApprovalEvent.ApprovalGranted.class))
                 ? "ORDERS_APPROVALS=" + service.participant().name() + " "
                 : "";
     }
