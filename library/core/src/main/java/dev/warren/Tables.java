@@ -34,7 +34,7 @@ import java.util.List;
  *   <li>{@code warren_instances}, {@code warren_queues}: what each instance declares, and the consumed queues.
  *   <li>{@code warren_consumers}, {@code warren_returning_messages}: what deadlines wait for.
  *   <li>{@code erased_subjects}, {@code warren_erasures}: erased subjects, and unfinished erasures.
- *   <li>{@code warren_published_fields}: the fields of the published events in each release.
+ *   <li>{@code warren_published_fields}: the fields of the published and consumed events in each release.
  *   <li>{@code caught_up}: whether the service has caught up from the journal.
  *   <li>{@code warren_services}: the service that owns the tables.
  *   <li>{@code messaging_schema_history}: the applied migrations.
