@@ -90,7 +90,8 @@ public final class OrderFilter {
 
     /** Selects the cancelled orders that have one of these values. */
     public OrderFilter withOutstanding(Outstanding... wanted) {
-        return inStates(it -> Stream.of(wanted).anyMatch(one -> one == it.phase().outstanding()));
+        return inStates(
+                it -> Stream.of(wanted).anyMatch(one -> one == it.phase().outstanding()));
     }
 
     /** Selects the orders that are in progress, or cancelled and not settled. */

@@ -382,9 +382,8 @@ class OrderStatesIT {
                     phase.status().name(),
                     outstanding == null ? null : outstanding.name());
 
-            assertThat(stored)
-                    .as("order_state of %s", phase)
-                    .containsExactly((long) new OrderFilter.State(phase, false).number());
+            assertThat(stored).as("order_state of %s", phase).containsExactly((long)
+                    new OrderFilter.State(phase, false).number());
         }
     }
 

@@ -45,7 +45,17 @@ class DeletedSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"forwarder", "loyalty", "micronaut", "micronaut-rabbitmq", "plain-java", "saga", "spring-boot", "stock"})
+    @ValueSource(
+            strings = {
+                "forwarder",
+                "loyalty",
+                "micronaut",
+                "micronaut-rabbitmq",
+                "plain-java",
+                "saga",
+                "spring-boot",
+                "stock"
+            })
     void a_template_discards_its_copies_but_keeps_what_runs_if_the_build_fails(String template) throws IOException {
         Path copy = create("target/classes/db/migration/V900__draft.sql");
         Path jar = create("target/service.jar");

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 public final class FreeOrderBindings {
 
     private static final String CODE = "RETIRED_EVENT";
-    private static final String EXCHANGE = ShopEvents.typeOf(OrderConfirmed.class).exchange();
+    private static final String EXCHANGE =
+            ShopEvents.typeOf(OrderConfirmed.class).exchange();
 
     static final Map<String, String> ORDINARY_TYPES = new TreeMap<>(Map.of(
             ShopEvents.typeOf(FreeOrderConfirmed.class).name(),

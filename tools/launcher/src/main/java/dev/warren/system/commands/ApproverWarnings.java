@@ -55,9 +55,11 @@ final class ApproverWarnings {
             return Optional.of(
                     "No service has that name. Correct it, or add the service with ./warren up --with FOLDER");
         }
-        String requested = ShopEvents.typeOf(ApprovalEvent.ApprovalRequested.class).name();
+        String requested =
+                ShopEvents.typeOf(ApprovalEvent.ApprovalRequested.class).name();
         String granted = ShopEvents.typeOf(ApprovalEvent.ApprovalGranted.class).name();
-        return service.filter(it -> !it.isApprover() || !it.participant().consumes().contains(requested))
+        return service.filter(
+                        it -> !it.isApprover() || !it.participant().consumes().contains(requested))
                 .map(it -> "%s must have %s under consumes, and %s under publishes."
                         .formatted(it.folder().resolve("service.yml"), requested, granted));
     }

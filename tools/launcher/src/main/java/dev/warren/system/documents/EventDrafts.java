@@ -41,7 +41,8 @@ final class EventDrafts {
             if (!Files.exists(schema) && isNewEvent) {
                 written.add(save(schema, NewEventDraft.schema(type), new DefaultPrettyPrinter.NopIndenter()));
             } else if (!Files.exists(schema)) {
-                JsonNode earlier = JSON.readTree(Files.readString(file(resources, "schemas", before(type, types, schema))));
+                JsonNode earlier =
+                        JSON.readTree(Files.readString(file(resources, "schemas", before(type, types, schema))));
                 written.add(save(schema, SchemaDraft.of(type, earlier), new DefaultPrettyPrinter.NopIndenter()));
             }
             Path example = file(resources, "examples", type);

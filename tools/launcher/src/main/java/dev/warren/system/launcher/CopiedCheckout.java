@@ -30,9 +30,8 @@ public record CopiedCheckout(Home home) {
         forgetDatabase();
         // This comes last, so that the next command repeats an interrupted separation.
         origin.recordHere();
-        return Optional.of(
-                "%s is a copy of %s. It keeps the copied data, and gets its own servers and services."
-                        .formatted(home.local(), original.get()));
+        return Optional.of("%s is a copy of %s. It keeps the copied data, and gets its own servers and services."
+                .formatted(home.local(), original.get()));
     }
 
     private void forgetServices() {

@@ -32,7 +32,8 @@ class DocumentsTest {
 
     @Test
     void every_event_has_a_publisher_in_the_asyncapi_document() {
-        assertThat(found("\\.says\\.([a-z0-9.-]+)", ShopMessages.asyncApi(PROJECT))).containsAll(ShopEvents.names());
+        assertThat(found("\\.says\\.([a-z0-9.-]+)", ShopMessages.asyncApi(PROJECT)))
+                .containsAll(ShopEvents.names());
     }
 
     @Test

@@ -77,7 +77,8 @@ class HeartbeatRegistryIT extends RegistryContract {
                             && shown.stream().anyMatch(line -> line.matches(".* (joined|running) +depot .*:" + port)));
             listed("");
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(shown).anyMatch(line -> line.matches(".* expired +depot .*:" + port)));
+                    .untilAsserted(
+                            () -> assertThat(shown).anyMatch(line -> line.matches(".* expired +depot .*:" + port)));
         }
     }
 

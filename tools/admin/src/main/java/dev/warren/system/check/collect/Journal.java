@@ -91,8 +91,9 @@ final class Journal {
             UUID subject = UUID.fromString(message.attribute("subject").orElse(""));
             Instant time = Instant.parse(message.attribute("time").orElse(""));
             if (ApprovalAnswers.TYPES.contains(type)) {
-                String code =
-                        ShopEvents.isA(type, ApprovalEvent.ApprovalRefused.class) ? data.path("code").asText() : null;
+                String code = ShopEvents.isA(type, ApprovalEvent.ApprovalRefused.class)
+                        ? data.path("code").asText()
+                        : null;
                 return Optional.of(Event.ofApprover(
                         UUID.fromString(id),
                         type,
