@@ -124,6 +124,8 @@ public final class WatchCommand extends WritingCommand {
 
         @Override
         public void opened() {
+            // Earlier events are not shown, so the user must know when to place an order.
+            err().println("Watching for events. Press Ctrl-C to stop.");
             isOpen = true;
         }
 
