@@ -4,8 +4,6 @@
  * <p>A version of an event may gain only optional fields and enum values. The records ignore an unknown field, and read
  * an unknown enum value as {@code UNRECOGNIZED}, which cannot be published again. An older version is upcast in memory,
  * with placeholders for the fields that it lacks. The message itself never changes.
- *
- * <p>The manual's page {@code docs/shop/change-an-event.md} has the steps for a new field and for a new version.
  */
 @NullMarked
 package dev.warren.events;
